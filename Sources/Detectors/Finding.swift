@@ -35,11 +35,11 @@ package struct Finding: Sendable {
   /// The variant of the latest occurrence, since `variant` may only say that the problem recurred.
   package var lastTime: RuleVariant?
   /// Details from the matching pattern, for a `logged-error` finding.
-  package var logged: LoggedError?
+  @Boxed package var logged: LoggedError?
   /// The calls and their causes, for a `failed-calls` finding.
-  package var calls: FailedCalls?
+  @Boxed package var calls: FailedCalls?
   /// The first row of a `wrong-listing` finding.
-  var listing: WrongListing?
+  @Boxed var listing: WrongListing?
   /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
   /// The channel that carried the operation which the finding is about; nil for other findings.

@@ -67,6 +67,11 @@ package struct Message: Sendable, Hashable, NeedsRedaction {
     }
   }
 
+  package func hasPlaceholder(_ name: String) -> Bool {
+    guard case .template(_, let arguments) = content else { return false }
+    return arguments.contains { $0.name == name }
+  }
+
   /// Whether `{name|one|more}` takes its second form for this value.
   var isPlural: Bool {
     switch content {

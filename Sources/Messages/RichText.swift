@@ -67,6 +67,31 @@ package struct RichText: Sendable, Hashable {
     return text
   }
 
+  /// A range of the Unicode scalars of the plain text, with its formatting.
+  package func slice(_ range: Range<Int>) -> RichText {
+    var (part, offset) = (RichText(), 0)
+    for piece in pieces {
+      let scalars = RichText(piece).plainText.unicodeScalars
+      let own = (range.lowerBound - offset..<range.upperBound - offset).clamped(
+        to: 0..<scalars.count)
+      offset += scalars.count
+      guard !own.isEmpty else { continue }
+      let text = String(
+        String.UnicodeScalarView(scalars.dropFirst(own.lowerBound).prefix(own.count)))
+      let cut: InlineElement =
+        switch piece {
+        case .own: .own(text)
+        case .foreign: .foreign(text)
+        case .code: .code(text)
+        case .strong(let inner): .strong(inner.slice(own))
+        case .toned(let inner, let tone): .toned(inner.slice(own), tone)
+        case .evidence, .link: piece
+        }
+      part.pieces.append(cut)
+    }
+    return part
+  }
+
   /// The text itself if it has at most `limit` characters, or else its truncated plain text.
   package func clipped(to limit: Int) -> RichText {
     plainText.unicodeScalars.count > limit ? RichText(plainText.clipped(to: limit)) : self

@@ -17,6 +17,8 @@ package struct BatchRun {
   private let subject: TraceSubject?
   /// The result of the first pass, or nil during the first pass.
   private let firstPass: FirstPassResult?
+  /// By node name; a later pass need not search the logs for them again.
+  private let initialMembers: [String: [String]]
   /// Size of all files that are read; 0 with standard input.
   private var onDisk: Int64 = 0
   var analyzer: Analyzer
@@ -61,7 +63,8 @@ package struct BatchRun {
   private init(
     _ plan: RunOptions, _ patterns: ExtractionPlan, _ found: SourceDiscovery, _ input: SpooledInput,
     _ probe: inout LogKindProbe, tracing subject: TraceSubject? = nil,
-    loggingTo eventLog: EventLog? = nil, after firstPassResult: FirstPassResult? = nil
+    loggingTo eventLog: EventLog? = nil, after firstPassResult: FirstPassResult? = nil,
+    knownMembers: [String: [String]] = [:]
   ) {
     self.plan = plan
     self.input = input
@@ -86,7 +89,8 @@ package struct BatchRun {
         discovery.nodes[i].name = DiscoveredNode.namelessApplication
       }
     }
-    var setup = TimelineSetup(plan, discovery.nodes)
+    var setup = TimelineSetup(plan, discovery.nodes, patterns.patterns, knownMembers: knownMembers)
+    initialMembers = Dictionary(firstOf: zip(discovery.nodes.map(\.name), setup.initialMembers))
     setup.options.deliversAll = isShown
     for i in logs.indices {
       for step in logs[i].first?.steps ?? [] { setup.nodes[i].adjustZoneChanges(step.setting) }
@@ -256,7 +260,9 @@ package struct BatchRun {
       let shown = FirstPassResult(sources, analyzer, nodeNames: nodeNames)
     else { return nil }
     var probe = LogKindProbe(patterns.patterns)
-    let again = BatchRun(plan, patterns, found, input, &probe, tracing: subject, after: shown)
+    let again = BatchRun(
+      plan, patterns, found, input, &probe, tracing: subject, after: shown,
+      knownMembers: initialMembers)
     let isSame =
       again.sources.map(\.stream.files.count) == sources.map(\.stream.files.count)
       && again.discovery.skipped.count == discovery.skipped.count
@@ -272,7 +278,8 @@ package struct BatchRun {
     var settled = plan
     (settled.since, settled.until) = (plan.since?.settled(end), plan.until?.settled(end))
     var probe = LogKindProbe(patterns.patterns)
-    return BatchRun(settled, patterns, found, input, &probe, after: firstPass)
+    return BatchRun(
+      settled, patterns, found, input, &probe, after: firstPass, knownMembers: initialMembers)
   }
 
   /// Extracts the events of one chunk into `slice` and interns their names.

@@ -15,14 +15,16 @@ struct TimelineSetup {
   /// Configures the writers in `found`, in which servers come first.
   ///
   /// `begins` has the local time from which a node's logs are read, if that is not their start.
+  /// `knownMembers` has the initial members that an earlier pass found, by node name.
   init(
-    _ plan: RunOptions, _ found: [DiscoveredNode], isLive: Bool = false,
-    begins: [String: Int64]? = nil
+    _ plan: RunOptions, _ found: [DiscoveredNode], _ patterns: PatternSet, isLive: Bool = false,
+    begins: [String: Int64]? = nil, knownMembers: [String: [String]] = [:]
   ) {
     serverCount = found.count { $0.role == .server }
     nodes = found.enumerated().map { Self.configuration(of: $1, id: NodeID(UInt16($0 + 1)), plan) }
     initialMembers = zip(found, nodes[..<serverCount]).map {
-      InitialMembers.of($0, final: $1.members, begin: begins?[$0.name])
+      knownMembers[$0.name]
+        ?? InitialMembers.of($0, final: $1.members, begin: begins?[$0.name], patterns)
     }
     options.wait = plan.wait
     options.machineZoneMinutes = plan.machineZone

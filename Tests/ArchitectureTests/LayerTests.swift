@@ -8,6 +8,7 @@ struct LayerTests {
 
   private static let earlyLayers: KeyValuePairs<String, Set<String>> = [
     "Bytes": [],
+    "Collections": ["Bytes"],
     "Digest": [],
     "Pcre": ["Bytes"],
     "Yaml": ["Bytes"],
@@ -20,15 +21,17 @@ struct LayerTests {
     "Patterns": ["Bytes", "Digest", "Pcre", "Yaml", "Recognition", "Records"],
     "Events": ["Bytes", "Pcre", "Recognition", "Records", "Patterns"],
     "Timelines": ["Bytes", "Timing", "Recognition", "Records", "Events"],
-    "Cluster": ["Bytes", "Timing", "Pcre", "Recognition", "Records", "Events", "Timelines"],
+    "Cluster": [
+      "Bytes", "Collections", "Timing", "Pcre", "Recognition", "Records", "Events", "Timelines",
+    ],
     "Detectors": [
-      "Bytes", "Timing", "Recognition", "Records", "Patterns", "Events", "Timelines", "Cluster",
+      "Bytes", "Collections", "Timing", "Recognition", "Records", "Patterns", "Events", "Timelines",
+      "Cluster",
     ],
     "Messages": ["Bytes", "Secrets"],
     "Assessing": [
-      "Bytes", "Digest", "Secrets", "Timing", "Recognition", "Records", "Events", "Cluster",
-      "Detectors",
-      "Messages",
+      "Bytes", "Collections", "Digest", "Secrets", "Timing", "Recognition", "Records", "Events",
+      "Cluster", "Detectors", "Messages",
     ],
   ]
 

@@ -466,7 +466,7 @@ package final class ClusterState {
     let node = Int(event.node.rawValue)
     guard nodes[node].followsEarlierProcess(event) else { return }
     let isLate =
-      event.kind == .nodeStarted || event.log == .namingServer || event.log == .protocolDistro
+      event.kind == .nodeStarted || event.isOfNamingModule
     let resumed = isLate ? nodes[node].resumption(before: event.at) : nil
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }

@@ -1,5 +1,6 @@
 package import Analysis
 package import Detectors
+import Primitives
 
 /// Something in the answers of the members that has broken nothing yet.
 package struct MemberRisk: Sendable, Equatable {

@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// The saved form of a `ChangeTracker`, in the current format or in one of an earlier release.
 package enum SavedChanges {

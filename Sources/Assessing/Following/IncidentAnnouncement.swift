@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// Decides what to say about an incident, given the open entries under which its members were announced.
 ///

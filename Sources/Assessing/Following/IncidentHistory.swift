@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// Compares the incidents of a report with those that were announced.
 ///

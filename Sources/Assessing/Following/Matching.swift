@@ -1,3 +1,5 @@
+import Primitives
+
 /// Pairs the items of two evaluations: by a shared id, and otherwise by likeness.
 ///
 /// Ids are not enough, because a later line can refine the subject from which one is derived.

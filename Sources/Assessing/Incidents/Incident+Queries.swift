@@ -1,5 +1,6 @@
 import Analysis
 package import Detectors
+import Primitives
 
 extension Incident {
   /// The findings of these rules that are more than a remark or a guess, worst first.
@@ -87,7 +88,7 @@ extension Incident {
 
   /// When the fault began; a request that it spoiled can be older.
   package var start: Int64? {
-    nodeProblems.first?.interval.from.map { min($0, harm.rows.first?.from ?? $0) } ?? interval.from
+    nodeProblems.first?.interval.from.map { min($0, harm.first?.from ?? $0) } ?? interval.from
   }
 
   /// The number of services that a node listed without any instance, although that was not wanted.

@@ -74,16 +74,15 @@ package struct Incident {
   /// The node problem that says most: one whose reason is known, a critical one, a fault, one that continues, or the longest.
   package var mainProblem: Assessment.NodeProblem? {
     guard nodeProblems.count > 1 else { return nodeProblems.first }
-    let isCritical = nodeProblems.contains { $0.minSeverity == .critical }
-    func weight(_ one: Assessment.NodeProblem) -> (Int, Int, Int, Int, Int, Int64) {
+    let isCritical = nodeProblems.borrowed.contains { $0.minSeverity == .critical }
+    let weights = nodeProblems.borrowed.map { one -> (Int, Int, Int, Int, Int, Int64) in
       (
-        isCritical && findings.borrowed.contains(where: one.isExplained) ? 1 : 0,
+        isCritical && one.hasReason(among: findings) ? 1 : 0,
         one.minSeverity == .critical ? 1 : 0, one.isPlanned ? 0 : 1, one.isOver ? 0 : 1,
-        one.minSeverity.rank,
-        (one.interval.to ?? 0) - (one.interval.from ?? 0)
+        one.minSeverity.rank, (one.interval.to ?? 0) - (one.interval.from ?? 0)
       )
     }
-    return nodeProblems.max { weight($0) < weight($1) }
+    return weights.indices.max { weights[$0] < weights[$1] }.map { nodeProblems[$0] }
   }
 
   /// The finding that best says what went wrong.

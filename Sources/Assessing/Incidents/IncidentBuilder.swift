@@ -60,11 +60,13 @@ struct IncidentBuilder {
     let subjects = [
       made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
       made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
-      made.findings.borrowed.filter { $0.isAboutInstance }.map(\.subject),
-      made.operations.map(\.subject), made.wrongListings.map(\.subject),
+      made.findings.borrowed.map { $0.isAboutInstance ? $0.subject : Assessment.Subject() },
+      made.operations.borrowed.map { $0.subject }, made.wrongListings.borrowed.map { $0.subject },
     ]
-    made.subjects = subjects.joined().filter { $0.service != nil || $0.ip != nil }
-      .grouped(by: \.instanceOnly).map { $0[0].short }
+    var seen: Set<Assessment.Subject> = []
+    made.subjects = subjects.joined().filter {
+      ($0.service != nil || $0.ip != nil) && seen.insert($0.instanceOnly).inserted
+    }.map(\.short)
     made.tasks = taskIndices(of: made).map { tasks[$0] }
     made.isOver = made.nodeProblems.allSatisfy(\.isOver) && made.openTasks.isEmpty
     made.interval = interval(of: made)
@@ -109,29 +111,33 @@ struct IncidentBuilder {
     let isMeasured = incident.nodeProblems.allSatisfy {
       $0.kind != .database && $0.kind != .diskFull && $0.pod == nil && !$0.isFromAnswers
     }
-    let isBrief = incident.wrongListings.byInstance.first?.longestMs ?? 0 <= Tolerance().split
+    var isBrief: Bool {
+      incident.wrongListings.byInstance.first?.longestMs ?? 0 <= Tolerance().split
+    }
     return incident.kind == .nodeProblem && incident.isOver && isMeasured
-      && isBrief
       && !incident.harmfulFindings.contains {
         $0.severity == .critical || $0.calls != nil || $0.isEmptyService
       } && writers.count > 1
-      && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) }
+      && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) } && isBrief
   }
 
   /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.
   private func mainFirst(operationsOf incident: Incident) -> [Assessment.Operation] {
     guard incident.operations.count > 1 else { return incident.operations }
     let open = Set(incident.unresolvedIssues.filter { !$0.isUnnamed }.map(\.operation))
-    let severities = Dictionary(
-      firstOf: incident.findings.flatMap { one in one.evidence.map { ($0, one.severity.rank) } })
+    var severities: [String: Int] = [:]
+    incident.findings.borrowed.visit { one in
+      for id in one.evidence where severities[id] == nil { severities[id] = one.severity.rank }
+    }
     // Failed calls open the summary, so it should go on with an instance of the same service.
-    let called = Set(incident.findings.compactMap(\.calls?.service))
+    let called = Set(incident.findings.borrowed.map { $0.calls?.service }.compactMap(\.self))
     let contradicted = Dictionary(
-      grouping: incident.wrongListings.filter(\.isCertain), by: \.operations.first)
+      grouping: incident.wrongListings.borrowed.filter { $0.isCertain && !$0.operations.isEmpty }
+    ) { $0.operations[0] }
     func weight(_ one: Assessment.Operation) -> (Int, Int, Int, Int, Int64, Int) {
       let lags = one.effects.compactMap(\.lag)
       let certain = lags.filter {
-        $0.isCertain && (contradicted.isEmpty || contradicted[one.id] != nil)
+        $0.isCertain && (incident.harm.isEmpty || contradicted[one.id] != nil)
       }
       let wasCalled = !certain.isEmpty && one.subject.service.map(called.contains) == true
       return (

@@ -136,7 +136,7 @@ struct IncidentLinks {
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems { members[problem.id] = .problems(group) }
     }
-    let asked = Set(rows.flatMap(\.operations))
+    let asked = Set(rows.borrowed.map { $0.operations }.joined())
     for index in assessment.operations.borrowed.indices(where: { asked.contains($0.id) }) {
       members[assessment.operations[index].id] = .operation(index)
     }
@@ -186,7 +186,7 @@ struct IncidentLinks {
     guard !problemGroups.isEmpty else { return }
     for trouble in troubles where !trouble.needs.isEmpty && !root(trouble.member).isCause {
       let near = blockers.values(at: trouble.start, within: 0).filter {
-        !$0.problem.isMinor && !$0.problem.isLongUnderWay(at: trouble.start)
+        !$0.problem.isMinor && !$0.blockage.isLongUnderWay(at: Instant(trouble.start))
       }
       func explains(_ blocker: Blocker, _ needs: [NodeChannel]) -> Bool {
         // What goes on after the recovery has a cause of its own.
@@ -198,7 +198,7 @@ struct IncidentLinks {
         near.first { explains($0, trouble.needs) }
         ?? near.first {
           trouble.isSevere && explains($0, NodeChannel.immediate)
-            && (!$0.problem.isOver || trouble.start <= $0.problem.end + Tolerance.recovery)
+            && !$0.blockage.isFading(at: Instant(trouble.start))
         }
       join(trouble.member, blocker.map { .problems($0.group) })
     }
@@ -239,12 +239,5 @@ struct IncidentLinks {
       member = next
     }
     return member
-  }
-}
-
-extension Assessment.NodeProblem {
-  /// Whether the time lies in the middle of a long problem, where a new symptom is probably another fault.
-  fileprivate func isLongUnderWay(at time: Int64) -> Bool {
-    time - start > Trouble.longestOnsetMs && !(isOver && time >= end - Tolerance.recovery)
   }
 }

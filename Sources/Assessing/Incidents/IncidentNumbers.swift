@@ -1,3 +1,5 @@
+import Primitives
+
 /// The numbers of the incidents of a whole report, which they keep in every part of it.
 package struct IncidentNumbers: Sendable {
   package let count: Int

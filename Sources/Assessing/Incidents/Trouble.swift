@@ -41,8 +41,6 @@ struct Trouble {
 
   /// The longest gap between troubles that count as simultaneous, in ms.
   static let gapMs = OwnDuration.minutes(1)
-  /// How long after its start a fault can have a first effect; what begins later is another, even if the first lasts.
-  static let longestOnsetMs = Tolerance.offlineStateExpiry
 
   var findingIndex: Int? { if case .finding(let index) = member { index } else { nil } }
 
@@ -76,7 +74,7 @@ struct Trouble {
     }
     let isLoss = finding.isEmptyService || finding.calls != nil
     // An offline state expires minutes after the finding that led to it.
-    let reachMs = finding.needs.contains(.offlineStates) ? Self.longestOnsetMs : Self.gapMs
+    let reachMs = finding.needs.contains(.offlineStates) ? Blockage.longestOnsetMs : Self.gapMs
     relate(to: finding.subject, until: end + reachMs, leadsService: isLoss)
     if let calls = finding.calls {
       subjects.append(Relation(key: .application(calls.consumer), until: end + Self.gapMs))
@@ -88,7 +86,7 @@ struct Trouble {
         Relation(key: .application($0), until: end + Self.gapMs)
       }
     } else if let application, finding.isAboutNacos || !finding.isOngoing {
-      let until = min(end, start + Self.longestOnsetMs) + Self.gapMs
+      let until = min(end, start + Blockage.longestOnsetMs) + Self.gapMs
       subjects.append(Relation(key: .application(application), until: until, leads: false))
     }
     if finding.calls == nil {
@@ -125,14 +123,14 @@ struct Trouble {
       subjects.append(Relation(key: .instance(subject.instanceOnly), until: until))
     }
     guard let service = subject.service else { return }
-    let until = leadsService ? until : min(until, start + Self.longestOnsetMs)
+    let until = leadsService ? until : min(until, start + Blockage.longestOnsetMs)
     subjects.append(Relation(key: .service(service), until: until, leads: leadsService))
   }
 
   private mutating func relateToCluster(until end: Int64, leads: Bool) {
     guard !needs.isEmpty else { return }
     // A trouble that lasts long must not chain separate faults.
-    let until = min(end, start + Self.longestOnsetMs) + Self.gapMs
+    let until = min(end, start + Blockage.longestOnsetMs) + Self.gapMs
     circumstances.append(Relation(key: .cluster, until: until, leads: leads))
   }
 

@@ -22,6 +22,7 @@ package struct LogAssessment {
     package init() {}
   }
 
+  package let collections: [NodeID: [GarbageCollection]]
   package let triage: ErrorTriage
   package let requests: UnfinishedRequests
   package let listings: ListingTable
@@ -52,7 +53,9 @@ package struct LogAssessment {
       return one
     }
     settled.removeAll(where: context.isRejected)
-    let found = NodeProblemFinder.of(settled, at: clusterState.now, clusterState)
+    collections = clusterState.collections
+    let found = NodeProblemFinder.of(
+      settled, at: clusterState.now, clusterState, collections: collections)
     triage = ErrorTriage(
       consume settled, beside: results.flatMap { $0.findings }, problems: found, clusterState)
     problems = context.comparesNodes ? found : []
@@ -123,6 +126,8 @@ package struct LogAssessment {
     with outages: [(outage: PodOutage, node: NodeID?)], at now: Instant,
     _ clusterState: ClusterState
   ) -> (findings: [Finding], problems: [NodeProblem]) {
+    guard !outages.isEmpty else { return (findings, problems) }
+    // A pod's status can show that a stop was planned, or that it was not.
     let merged = NodeProblemFinder.merging(outages, into: problems, at: now, clusterState)
     let detected = Self.excusingMaintenance(triage.findings, merged)
     return (listings.removingRestated(detected, by: malfunctions) + listingFindings, merged)

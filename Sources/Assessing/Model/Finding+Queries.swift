@@ -1,5 +1,6 @@
 import Analysis
 package import Detectors
+import Primitives
 
 extension Assessment.Finding {
   /// True if the finding is of that rule and, if one is given, that variant.

@@ -47,7 +47,7 @@ extension Assessment {
     /// The IP that a `push-failed` finding could not reach; not part of the JSON report.
     package var subscriber: InputText?
     /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
-    package var calls: FailedCalls?
+    @Boxed package var calls: FailedCalls?
     /// The request that the advice asks for, as a shell command; the JSON report has it under `tasks`.
     package var command: InputText?
     /// The start of the last occurrence of a recurring error; not part of the JSON report.
@@ -55,7 +55,7 @@ extension Assessment {
     /// True if answers of the members show it, so that it can end without a log line; not part of the JSON report.
     package var restsOnAnswers = false
     /// Set if a known bug of Nacos explains it; the JSON report has that in the advice.
-    package var bug: BugTexts?
+    @Boxed package var bug: BugTexts?
 
     package struct BugTexts: Sendable {
       package var sentence: Message

@@ -134,6 +134,12 @@ extension Assessment {
       }
     }
 
+    /// - Complexity: O(`findings`) only for a node that is still down or misconfigured
+    func hasReason(among findings: [Finding]) -> Bool {
+      !isOver && (kind == .down || kind == .misconfigured)
+        && findings.borrowed.contains(where: isExplained)
+    }
+
     /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
     package func isExplained(by finding: Finding) -> Bool {
       if kind == .misconfigured, finding.matches(.clusterMisconfigured) {

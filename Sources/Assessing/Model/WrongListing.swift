@@ -57,6 +57,15 @@ extension Assessment {
       return part
     }
 
+    /// The same in all rows of an instance; one without an address is known by its connection or its request.
+    var instance: Subject {
+      var instance = subject.instanceOnly
+      if instance.ip == nil {
+        instance.client = subject.client ?? operations.first.map { InputText($0) }
+      }
+      return instance
+    }
+
     package var milliseconds: Int64 { to - from }
     /// Without an end if it is not over.
     package var period: Interval { Interval(from: from, to: isOver ? to : nil) }
@@ -77,29 +86,41 @@ package struct ListedTime {
   package var periods: [Assessment.Interval] { rows.map(\.period) }
   package var milliseconds: Int64 { rows.reduce(0) { $0 + $1.milliseconds } }
   package var isOver: Bool { rows.allSatisfy(\.isOver) }
+
+  /// The order of the names of nodes, in which `node10` follows `node9`.
+  static func precedes(_ one: InputText, _ other: InputText) -> Bool {
+    (one.byteCount, one) < (other.byteCount, other)
+  }
 }
 
 extension [Assessment.WrongListing] {
-  /// The rows of each instance, the longest first; one without an address is known by its connection or its request.
+  /// The rows of each instance, the longest first.
   package var byInstance: [Self] {
-    grouped { row -> Assessment.Subject in
-      var instance = row.subject.instanceOnly
-      if instance.ip == nil {
-        instance.client = row.subject.client ?? row.operations.first.map { InputText($0) }
-      }
-      return instance
-    }.sorted(on: \.longestMs, by: >)
+    grouped(by: \.instance).sorted(on: \.longestMs, by: >)
   }
 
   /// For the rows of one instance, in the order of the nodes' names.
   package var byNode: [ListedTime] {
-    grouped(by: \.node).map(ListedTime.init).sorted(on: { ($0.node.byteCount, $0.node) }, by: <)
+    grouped(by: \.node).map(ListedTime.init).sorted(on: \.node, by: ListedTime.precedes)
   }
 
   /// For the rows of one instance, the time for which the worst node was wrong.
-  package var longestMs: Int64 { byNode.map(\.milliseconds).max() ?? 0 }
+  package var longestMs: Int64 {
+    Dictionary(borrowed.map { ($0.node, $0.milliseconds) }, uniquingKeysWith: +).values.max() ?? 0
+  }
+
+  /// One row for each unbroken period that these rows cover, in time order.
+  package var mergingOverlaps: Self {
+    sorted(on: \.from, by: <).reduce(into: []) { merged, row in
+      guard let last = merged.indices.last, row.from <= merged[last].to else {
+        return merged.append(row)
+      }
+      merged[last].to = Swift.max(merged[last].to, row.to)
+      merged[last].isOver = merged[last].isOver && row.isOver
+    }
+  }
 
   package var interval: Assessment.Interval {
-    Assessment.Interval(from: map(\.from).min(), to: map(\.to).max())
+    Assessment.Interval(from: borrowed.map { $0.from }.min(), to: borrowed.map { $0.to }.max())
   }
 }

@@ -53,13 +53,8 @@ extension NodeProblemFinder {
       return earlier.last { all[$0].began <= reconnectedAt + Tolerance.reconnectBeforeLoss }
         ?? earlier.last
     }
-    // A lag is the fault itself, and no effect of its recovery.
-    let fitting = problems.blocking([.distro, .raft], at: span.to).filter { index in
-      let problem = all[index]
-      // A node that runs late shows that only with its next timer.
-      let lastMs = problem.signs[.runsLate] == true ? NacosTiming.connectionCheck : 0
-      return problem.canDelay(channel) && span.to <= problem.ended + lastMs
-        && problem.began <= end + problem.tolerance.firstFailure
+    let fitting = problems.blocking([.distro, .raft], at: span.to).filter {
+      all[$0].canDelay(channel) && all[$0].blockage.holdsUp(from: span.to, to: end)
     }
     return fitting.first { all[$0].nodes.contains(node) }
       ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].blocksSync }

@@ -20,7 +20,8 @@ extension NodeProblemFinder {
         ends.first { !state.failedStartStops.contains($0) }
         ?? (cluster.nodeCount > 1 ? stops.first : nil)
       // A silence that ended while the node still ran was a pause.
-      let downSince = state.downtimes.first { $0.upperBound == start.ended }?.lowerBound
+      let downSince = cluster.history(of: node).downtime(ofStartAt: start.ended, asOf: now)?
+        .lowerBound
       let gone =
         stop?.at
         ?? min(
@@ -50,15 +51,13 @@ extension NodeProblemFinder {
   func extendUntilServing(_ one: inout NodeProblem) {
     guard one.kind == .down, one.isOver, !one.hasLeft, one.ended > one.began,
       let node = one.nodes.first,
-      case let state = cluster.state(of: node),
-      let up = state.started.first(where: {
+      let up = cluster.state(of: node).started.first(where: {
         $0.at > one.began && abs($0.at - one.ended) <= Tolerance.recovery
-      })?.at
+      })?.at,
+      let end = cluster.history(of: node).downtime(ofStartAt: up, asOf: now)?.upperBound, end > up
     else { return }
-    let serving = state.servingTime(afterStartAt: up, asOf: now)
-    guard serving != up else { return }
-    (one.isOver, one.isStarting) = (serving != nil, serving == nil)
-    one.ended = max(one.ended, serving ?? now)
+    (one.isOver, one.isStarting) = (end < .distantFuture, end == .distantFuture)
+    one.ended = max(one.ended, one.isOver ? end : now)
   }
 
   /// The earliest member loss that lasted until the node restarted.

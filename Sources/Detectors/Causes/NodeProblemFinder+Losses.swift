@@ -189,19 +189,11 @@ extension NodeProblemFinder {
       isLong || !cluster.coverage.showsRunning(of: node, at: one.began)
     {
       hidden = [.isAbsent]
-      if state.lastSeen ?? .distantPast > one.began,
-        cluster.coverage.showsStart(of: node, at: one.ended)
-      {
-        signs[.hasEnded] = false
-      }
+      if showsSameProcess(node, after: one) { signs[.hasEnded] = false }
     } else if !isUnobserved {
       // A node that all peers lose but that loses none stood still; its own logs would show a partition.
       signs[.isAbsent] = true
-      if state.lastSeen ?? .distantPast > one.began,
-        cluster.coverage.showsStart(of: node, at: one.ended)
-      {
-        signs[.hasEnded] = false
-      }
+      if showsSameProcess(node, after: one) { signs[.hasEnded] = false }
       // A long pause would appear as a silence in its logs, and one that is not over may be a stop.
       if isLong || !one.isOver { one.verdict = min(one.verdict, .likely) }
       // Only its member reports would show that it lost its peers for a few seconds too.
@@ -247,8 +239,12 @@ extension NodeProblemFinder {
     of node: NodeID, _ losses: [Finding], _ signs: inout NodeSigns, _ problem: inout NodeProblem
   ) {
     let peers = runningMembers(during: problem).filter { $0 != node }
-    let outbound = peers.map { distroState(Direction(from: node, to: $0), during: problem) }
-    let inbound = peers.map { distroState(Direction(from: $0, to: node), during: problem) }
+    let outbound = peers.map {
+      cluster.distroState(Direction(from: node, to: $0), in: problem.period)
+    }
+    let inbound = peers.map {
+      cluster.distroState(Direction(from: $0, to: node), in: problem.period)
+    }
     // Each peer notices a fault on its own schedule.
     guard !peers.isEmpty,
       problem.ended - problem.began >= cluster.tolerance(at: problem.began).detection
@@ -262,14 +258,10 @@ extension NodeProblemFinder {
     }
   }
 
-  /// The state of a direction; a node that fails to reach an address of no known node may mean any of its peers.
-  func distroState(_ direction: Direction, during problem: NodeProblem) -> LinkState {
-    let state = cluster.distroState(direction, in: problem.period)
-    let hasUnnamedLoss = absences.borrowed.contains {
-      $0.rule == .memberFlapping && $0.from == direction.from && $0.to.isNone
-        && problem.overlaps($0)
-    }
-    return state == .works && hasUnnamedLoss ? .unknown : state
+  /// True if the node wrote again, and its logs would show a start.
+  private func showsSameProcess(_ node: NodeID, after problem: NodeProblem) -> Bool {
+    cluster.state(of: node).lastSeen ?? .distantPast > problem.began
+      && cluster.coverage.showsStart(of: node, at: problem.ended)
   }
 
   /// Adds a problem for each node that lost several peers at once whose logs were not read, or cannot be told apart.

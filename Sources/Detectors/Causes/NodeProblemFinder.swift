@@ -31,6 +31,7 @@ package struct NodeProblemFinder {
   /// Logged errors must not have been triaged yet. Tests pass fewer `causes`, to see what happens to an unknown one.
   package static func of(
     _ findings: [Finding], at now: Instant, _ cluster: ClusterState,
+    collections: [NodeID: [GarbageCollection]]? = nil,
     among causes: [NodeCause] = NodeCause.allCases
   ) -> [NodeProblem] {
     var all = NodeProblemFinder(
@@ -42,8 +43,7 @@ package struct NodeProblemFinder {
       shortages: findings.borrowed.filter {
         $0.logged.map { $0.resource != nil && !$0.isFromApplication && !$0.isPasted } == true
       },
-      collections: Dictionary(
-        uniqueKeysWithValues: cluster.servers.map { ($0, cluster.collections(on: $0)) }))
+      collections: collections ?? cluster.collections)
     // Each step sees only what the earlier ones leave unexplained, so a node's own evidence comes before the network.
     all.addMisconfigured(findings)
     all.addExclusions(findings)
@@ -97,11 +97,7 @@ package struct NodeProblemFinder {
       }
       let members = cluster.servers.filter { cluster.wasMember($0, at: one.began) }
       if one.definition.place == .network, (3...Self.maxReachCount).contains(members.count) {
-        all[index].reach = cluster.reach(among: members, in: one.period).map {
-          var link = $0
-          link.distro = distroState(link.direction, during: one)
-          return link
-        }
+        all[index].reach = cluster.reach(among: members, in: one.period)
       }
     }
     return all.sorted {

@@ -248,7 +248,7 @@ final class ErrorFacts {
       let problem = context.nodeProblems[$0]
       // A node may be slow all day: that explains no error that is still there.
       // Nor does a long recovery explain an error that goes on.
-      let isLate = problem.isOver && moment > problem.ended + Tolerance.recovery
+      let isLate = problem.blockage.isFading(at: moment)
       return (!problem.isMild || error.healed == true)
         && (!isLate || error.healed == true || logged.isBrief || status.isOverdue)
         && (!isOwn && error.to.isNone || problem.involves(anyOf: nodes))

@@ -363,9 +363,6 @@ package struct LoggedError: Sendable {
     return Bilingual(sentences: parts)
   }
 
-  /// The length of an exception that fits on a line.
-  private static let maxLeadingBytes = 100
-
   private var text: Bilingual {
     var parts: [Bilingual] = []
     if let innermost = placeholders[LoggedErrorFields.innermost] {
@@ -374,9 +371,7 @@ package struct LoggedError: Sendable {
       let family = ErrorHeuristics.Family(of: innermost)
       if isWrapper, family != .other { parts.append(AdvicePlaceholder.fill(family.words)) }
     }
-    // The short answer cuts the text, so what the line shows comes first, unless it would leave no room for the cause.
-    let isLong = placeholders[LoggedErrorFields.innermost]?.utf8.count ?? 0 > Self.maxLeadingBytes
-    parts.insert(usualCause, at: isLong ? 0 : parts.count)
+    parts.append(usualCause)
     if isRepeated, !isPasted { parts.append(ErrorWords.repeated(count: "{count}")) }
     return Bilingual(sentences: parts)
   }

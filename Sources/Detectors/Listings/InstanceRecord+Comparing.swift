@@ -32,10 +32,10 @@ extension InstanceRecord {
       stages.all.map(\.from) + tracks[index].steps.map(\.from)
       + (life?.holdings[index].all.map(\.from) ?? [])
     let begin = history.begins[index]
-    let times = Set(changes.map { max($0, begin) }).filter { $0 < history.moment }.sorted()
+    let times = changes.map { max($0, begin) }.filter { $0 < history.moment }.sorted()
     var found: [(kind: WrongListing.Kind, period: Range<Instant>)] = []
     for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) {
-      guard let kind = difference(at: from, on: index) else { continue }
+      guard from < to, let kind = difference(at: from, on: index) else { continue }
       // What is right for less than a list takes to be rebuilt reaches no consumer.
       if let last = found.last, last.kind == kind,
         from - last.period.upperBound <= NacosTiming.pushDelay
@@ -78,7 +78,7 @@ extension InstanceRecord {
       kind == .stale
       ? removals.filter { $0.period.overlaps(period) }.map(\.operation)
       : [stages[from].operation].compactMap(\.self)
-    let asked = requests.filter { row.operations.contains($0.operation.id) }
+    let asked = requests.borrowed.filter { row.operations.contains($0.operation.id) }
     let effects = asked.flatMap(\.effects).filter { $0.node == node }
     if asked.first?.operation.identified ?? .proved < .likely || effects.first?.isDoubtful == true {
       row.isCertain = false

@@ -6,7 +6,7 @@ package struct InstanceRecord {
   package var key: InstanceKey
   /// Nil if only requests and the sizes of lists show the instance.
   var life: ProviderLife?
-  /// One for each server, in node order.
+  /// One for each server, in node order; they may be sparse (`ClusterHistory.withAllAbsences`).
   package var tracks: [ListingTrack]
   /// The provider's own stages, overruled by the requests in force.
   package private(set) var stages: Steps<ProviderLife.Stage>

@@ -15,126 +15,91 @@ package struct ServiceRoster: Sendable, Equatable {
 
 // How far each wrong listing reached: the share of its service, and the subscribers that held the list.
 extension ListingTable {
-  /// One instance, reduced to what a count of its service needs.
-  private struct Member {
-    var presence: [Range<Instant>]
-    /// For each server, the periods in which it listed the instance or may have.
-    var listed: [[Range<Instant>]]
-    /// The same without the time in which the server called it unhealthy.
-    var healthy: [[Range<Instant>]]
-  }
+  /// A list that a server pushed.
+  private typealias PushedList = (index: Int, at: Instant, size: Int)
 
   func withExtent(_ rows: [WrongListing]) -> [WrongListing] {
     guard !rows.isEmpty else { return [] }
-    let members = members(
-      of: Dictionary(grouping: rows.filter { !$0.key.service.isNone }, by: \.key.service))
-    let presences = members.mapValues { $0.map(\.presence) }
-    return rows.map { row in
+    let lagging = laggingTimes
+    let lists = rows.borrowed.map { pushedLists(around: $0, except: lagging) }
+    let (members, subscribers) = (members(around: rows, lists), SubscriberIndex(cluster))
+    let allCut = history.problems.filter {
+      $0.kind == .clientsCut && $0.nodes.count == cluster.nodeCount
+    }.times()
+    return zip(rows, lists).map { row, lists in
       var (row, service) = (row, row.key.service)
       // The pushes that begin and end a row come just before its times. A list that misses a change was pushed earlier.
       let period =
         (row.from - Tolerance.listRebuild)...((row.to ?? .distantFuture) - Tolerance.listRebuild)
       let isNewList = [.droppedWhileAlive, .cameBack, .notLoaded].contains(row.mechanism)
-      row.subscribers = cluster.subscribers(
+      row.subscribers = subscribers.hosts(
         of: service, on: row.node, during: period, withEarlier: !isNewList)
-      guard let all = members[service], let unnamed = unnamedCount(at: row, besides: all) else {
-        return row
+      guard let all = members[service],
+        let unnamed = unnamedCount(at: row, in: lists, besides: all, allCut: allCut)
+      else { return row }
+      row.roster = ServiceRoster(presences: all.presences, unnamedCount: unnamed)
+      if row.kind == .missing, unnamed == 0 {
+        row.emptyPeriod = all.longestEmptiness(
+          on: Int(row.node.rawValue) - 1, in: row.from..<(row.to ?? history.moment))
       }
-      row.roster = ServiceRoster(presences: presences[service] ?? [], unnamedCount: unnamed)
-      if row.kind == .missing, unnamed == 0 { row.emptyPeriod = emptyPeriod(in: row, all) }
       return row
     }
   }
 
-  private func members(of rows: [ServiceID: [WrongListing]]) -> [ServiceID: [Member]] {
-    let periods = rows.mapValues {
-      $0.flatMap {
-        [$0.from...($0.to ?? history.moment)]
-          + lists(around: $0).map { ($0.at - Tolerance.usualSync)...$0.at }
-      }
+  private func members(around rows: [WrongListing], _ lists: [[PushedList]])
+    -> [ServiceID: ServiceMembers]
+  {
+    var periods: [ServiceID: [ClosedRange<Instant>]] = [:]
+    for (row, lists) in zip(rows, lists) where !row.key.service.isNone {
+      periods[row.key.service, default: []] +=
+        [row.from...(row.to ?? history.moment)]
+        + lists.map { ($0.at - Tolerance.usualSync)...$0.at }
     }
-    let tracks = Dictionary(
-      records.compactMap { record in record.life.map { ($0.key, record.tracks) } }
-    ) { first, _ in first }
-    return Dictionary(grouping: history.lives.lives(during: periods), by: \.key.service).mapValues {
-      lives in
-      lives.map { member($0, tracks[$0.key]) }
+    var tracks: [InstanceKey: [ListingTrack]] = [:]
+    records.borrowed.visit {
+      if let key = $0.life?.key, tracks[key] == nil { tracks[key] = $0.tracks }
     }
-  }
-
-  private func member(_ life: ProviderLife, _ tracks: [ListingTrack]?) -> Member {
-    let running = life.stages.periods.filter { $0.value.kind.shouldBeListed == true }.map(\.range)
-    let holdings = life.holdings.map(\.periods)
-    func periods(on index: Int, onlyHealthy: Bool) -> [Range<Instant>] {
-      var steps = Steps(false)
-      for (range, holding) in holdings[index]
-      where holding.state != .absent && holding.isEnabled != false
-        && (holding.isHealthy || !onlyHealthy)
-      {
-        steps.set(true, from: range.lowerBound, to: range.upperBound)
-      }
-      if let track = tracks?[index] {
-        for (position, step) in track.steps.enumerated() where step.state == .offline {
-          steps.set(false, from: step.from, to: track.end(of: position))
-        }
-      }
-      return steps.periods.filter(\.value).map(\.range)
+    let lives = history.lives.lives(during: periods.mapValues { PeriodSet(closed: $0) })
+    return Dictionary(grouping: lives) { $0.key.service }.mapValues {
+      ServiceMembers($0, tracks: tracks, serverCount: cluster.nodeCount)
     }
-    return Member(
-      presence: running + holdings.joined().filter { $0.value.state == .held }.map(\.range),
-      listed: holdings.indices.map { periods(on: $0, onlyHealthy: false) },
-      healthy: holdings.indices.map { periods(on: $0, onlyHealthy: true) })
   }
 
   /// The number of instances that have been registered since before the logs without a line; nil if nothing shows it.
-  private func unnamedCount(at row: WrongListing, besides members: [Member]) -> Int? {
+  private func unnamedCount(
+    at row: WrongListing, in lists: [PushedList], besides members: ServiceMembers, allCut: PeriodSet
+  ) -> Int? {
     let isComplete = cluster.servers.contains {
       cluster.coverage.showsAllRegistrations(on: $0, at: row.from)
         && !cluster.state(of: $0).isV1(at: row.from)
     }
     if isComplete { return 0 }
     // Named instances are counted if they may have been in a list, so each surplus is a lower bound.
-    let surpluses = lists(around: row).map { index, time, size in
-      size
-        - members.count {
-          $0.listed[index].contains {
-            $0.overlaps((time - NacosTiming.pushDelay)..<(time + Tolerance.listRebuild))
-          }
-        }
-    }
+    let surpluses = lists.map { $0.size - members.count(inListOn: $0.index, at: $0.at) }
     if let most = surpluses.max() { return max(0, most) }
     // A list of 1.x names all its instances.
     if cluster.state(of: row.node).isV1(at: row.from) { return 0 }
     // Clients that reach no node all lose their connections, and so have lines.
-    let isAllCut = history.problems.contains {
-      $0.kind == .clientsCut && $0.nodes.count == cluster.nodeCount && $0.lasts(at: row.from)
-    }
-    return isAllCut ? 0 : nil
+    return allCut.contains(row.from) ? 0 : nil
   }
 
-  /// The lists that the servers pushed before and after a row began, except while they may have lagged behind their lines.
-  private func lists(around row: WrongListing) -> [(index: Int, at: Instant, size: Int)] {
-    cluster.servers.enumerated().flatMap { index, node in
-      cluster.pushLog.lists(of: row.key.service, on: node, around: row.from).filter { list in
-        !history.problems.contains {
-          $0.nodes.contains(node) && $0.lasts(at: list.at, within: Tolerance.usualSync)
-            && !$0.kind.isOfNetwork
-        }
-      }.map { (index, $0.at, $0.size) }
+  /// For each server, the time in which its lists may have lagged behind its lines.
+  private var laggingTimes: [PeriodSet] {
+    let local = history.problems.filter { !$0.kind.isOfNetwork }
+    return cluster.servers.map { node in
+      local.filter { $0.nodes.contains(node) }.times(within: Tolerance.usualSync)
     }
   }
 
-  private func emptyPeriod(in row: WrongListing, _ members: [Member]) -> Range<Instant>? {
-    let period = row.from..<(row.to ?? history.moment)
-    var isEmpty = Steps(false)
-    isEmpty.set(true, from: period.lowerBound, to: period.upperBound)
-    for member in members {
-      for range in member.healthy[Int(row.node.rawValue) - 1] where range.overlaps(period) {
-        isEmpty.set(false, from: range.lowerBound, to: range.upperBound)
+  /// The lists that the servers pushed before and after a row began.
+  private func pushedLists(around row: WrongListing, except lagging: [PeriodSet]) -> [PushedList] {
+    var lists: [PushedList] = []
+    for (index, node) in cluster.servers.enumerated() {
+      let (before, next) = cluster.pushLog.rounds(of: row.key.service, on: node, around: row.from)
+      for case let round? in [before, next] where !lagging[index].contains(round.at) {
+        if let size = round.size { lists.append((index, round.at, size)) }
       }
     }
-    func length(_ range: Range<Instant>) -> Int64 { range.upperBound - range.lowerBound }
-    return isEmpty.periods.filter(\.value).map(\.range).filter { length($0) > Tolerance().lag }.max
-    { length($0) < length($1) }
+    return lists
   }
 }

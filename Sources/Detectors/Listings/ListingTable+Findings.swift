@@ -9,14 +9,16 @@ extension ListingTable {
     let candidates = findings.borrowed.indices {
       $0.severity >= .notice && $0.calls == nil && $0.logged == nil && $0.rule != .serviceEmpty
     }
-    let byPlace = Dictionary(grouping: candidates) { place(findings[$0].subject) }
-    let malfunctions = candidates.filter { findings[$0].rule.descriptor.role == .malfunction }
-    return rows.map { row in
-      if let own = malfunctions.first(where: { findings[$0].isMalfunction(behind: row) }) {
-        return own
-      }
+    let all = findings.borrowed
+    let byPlace = Dictionary(grouping: candidates) { all.withElement(at: $0) { place($0.subject) } }
+    let malfunctions = candidates.filter {
+      all.withElement(at: $0) { $0.rule == .deadConnection || $0.rule == .copyFailed }
+    }
+    return rows.borrowed.map { row in
+      let own = malfunctions.first { all.withElement(at: $0) { $0.isMalfunction(behind: row) } }
+      if let own { return own }
       let near = (byPlace[Place(service: row.key.service, host: row.key.host)] ?? []).filter {
-        reports(findings[$0], row)
+        all.withElement(at: $0) { reports($0, row) }
       }
       return near.first { findings[$0].rule == .wrongListing }
         ?? near.max { findings[$0].severity < findings[$1].severity }
@@ -108,7 +110,7 @@ extension ListingTable {
 
   /// The providers that a fault cut off, and that have had the time to come back, in time order.
   package var vanished: [InstanceRecord] {
-    records.filter { record in
+    records.borrowed.filter { record in
       let last = record.stages.last
       guard last.kind == .vanished, record.key.client.isNone,
         history.moment - last.since > Tolerance.reconnectAfterLoss

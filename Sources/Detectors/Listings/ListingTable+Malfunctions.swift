@@ -10,7 +10,7 @@ extension ListingTable {
 
   /// The findings without those about whose lines one of the `malfunctions` says more.
   package func removingRestated(_ findings: [Finding], by malfunctions: [Finding]) -> [Finding] {
-    malfunctions.isEmpty ? findings : findings.filter { !isRestated($0, by: malfunctions) }
+    malfunctions.isEmpty ? findings : findings.borrowed.filter { !isRestated($0, by: malfunctions) }
   }
 
   private func isRestated(_ finding: Finding, by malfunctions: [Finding]) -> Bool {
@@ -104,7 +104,14 @@ extension ListingTable {
   private static let minLateCount = 3
 
   private func lateSyncs(besides others: [Finding]) -> [Finding] {
-    let each = records.compactMap(\.life).flatMap(lateChanges)
+    let faults = cluster.servers.map { node in
+      PeriodSet(
+        closed: history.problems.filter { $0.nodes.contains(node) && !$0.isMild }.compactMap {
+          $0.blockage.window(for: [.distro, .logs])
+        })
+    }
+    let each = records.borrowed.map { $0.life.map { lateChanges(of: $0, except: faults) } ?? [] }
+      .flatMap(\.self)
     return NodeProblemFinder.runs(of: each, maxGapMs: Tolerance.retryGap).compactMap { run in
       let count = Set(run.map(\.opener)).count
       guard count >= Self.minLateCount, run.contains(where: { $0.healed == true }) else {
@@ -132,8 +139,13 @@ extension ListingTable {
   }
 
   /// A finding for each change that took longer than a retry and a verification from one sound node to another.
-  private func lateChanges(of life: ProviderLife) -> [Finding] {
-    life.stages.all.map(\.value).flatMap { stage -> [Finding] in
+  private func lateChanges(of life: ProviderLife, except faults: [PeriodSet]) -> [Finding] {
+    func isSound(_ node: NodeID, from: Instant, to: Instant) -> Bool {
+      let index = Int(node.rawValue) - 1
+      return !faults[index].overlaps(from: from, through: to) && history.begins[index] <= from
+        && history.nodes[index].isMember(at: to) && history.nodes[index].isRunning(at: to)
+    }
+    return life.stages.all.map(\.value).flatMap { stage -> [Finding] in
       guard [.registered, .deregistered, .disconnected].contains(stage.kind), let line = stage.line
       else { return [] }
       let isV1 = cluster.state(of: line.node).isV1(at: line.at)
@@ -141,15 +153,14 @@ extension ListingTable {
       guard isV1 || !life.connections.isEmpty else { return [] }
       let due = stage.since + Tolerance(isV1: isV1).split
       let before: ProviderLife.Holding.State = stage.kind == .registered ? .absent : .held
-      guard due < history.moment, life.stages[due].since == stage.since,
-        isSound(line.node, from: stage.since, to: due)
+      guard due < history.moment, life.stages[due].since == stage.since
       else { return [] }
       return zip(cluster.servers, life.holdings).compactMap { node, holdings in
         let next = holdings.all.first { $0.from > stage.since && $0.value.state != before }
         guard node != line.node, holdings[stage.since].state == before,
           holdings[due].replacedAt == nil, next?.from ?? history.moment > due,
           next.map({ $0.value.line != nil }) ?? (life.stages.last.since == stage.since),
-          isSound(node, from: stage.since, to: due)
+          isSound(node, from: stage.since, to: due), isSound(line.node, from: stage.since, to: due)
         else { return nil }
         return Finding(
           rule: .syncBehind, severity: .critical, verdict: .likely, began: stage.since,
@@ -158,15 +169,6 @@ extension ListingTable {
           evidence: [line] + [next?.value.line].compactMap(\.self), opener: line)
       }
     }
-  }
-
-  private func isSound(_ node: NodeID, from: Instant, to: Instant) -> Bool {
-    let own = history.nodes[Int(node.rawValue) - 1]
-    return !history.problems.contains {
-      $0.nodes.contains(node) && !$0.isMild
-        && $0.blockage.window(for: [.distro, .logs])?.overlaps(from...to) == true
-    }
-      && own.begin <= from && own.isMember(at: to) && own.isRunning(at: to)
   }
 }
 

@@ -107,7 +107,7 @@ package struct ListingTable {
     let near = (resultsByPlace[Place(service: key.service, host: key.host)] ?? []).map {
       results[$0]
     }
-    let own = near.filter { isAbout($0.operation, key, life) }.sorted(
+    let own = near.borrowed.filter { isAbout($0.operation, key, life) }.sorted(
       on: { $0.operation.span?.from ?? .distantPast }, by: <)
     let writes = near.map(\.operation).filter { write in
       write.status < 400
@@ -151,7 +151,8 @@ package struct ListingTable {
   ) -> InstanceRecord {
     let tracks =
       tracks
-      ?? history.completed(cluster.servers.map { track(on: $0, from: requests) }, of: key, life)
+      ?? history.completed(
+        cluster.servers.map { track(on: $0, from: requests) }, of: key, life, isSparse: true)
     return InstanceRecord(
       key, life, tracks: tracks, requests: requests, possibleOnlines: possibleOnlines)
   }

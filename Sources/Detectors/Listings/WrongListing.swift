@@ -56,7 +56,7 @@ package struct WrongListing: Sendable {
   /// The instances of the service at that time; nil if the logs may not show all.
   package var roster: ServiceRoster?
   /// The hosts that held the wrong list, as far as the node's push log shows them.
-  package var subscribers: Set<NameID> = []
+  package var subscribers: [NameID] = []
 
   /// The index of the node problem that explains it.
   package func cause(among problems: NodeProblemIndex) -> Int? {

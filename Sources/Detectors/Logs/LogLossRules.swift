@@ -18,8 +18,8 @@ struct LogLossRules: UntimedDetector {
   }
   private struct OldConnections: Sendable {
     var clients = IDSet<ClientID>()
-    /// They are too old as long as the log begins after this time; a late line can move its beginning.
-    var limit = Instant.distantPast
+    /// The beginning of the log for which they are too old; a late line can move it.
+    var logBegin = Instant.distantFuture
   }
 
   private var losses = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
@@ -36,18 +36,13 @@ struct LogLossRules: UntimedDetector {
     else { return }
     guard !clusterState.knowsClient(event.client, on: event.node) else { return }
     let node = Int(event.node.rawValue)
-    func beginsAfter(_ moment: Instant) -> Bool {
-      clusterState.coverage.shows(.namingServer, on: event.node, at: moment, proof: .start)
-        == .beginsLater
-        || !clusterState.coverage.has(.namingServer, on: event.node)
-    }
+    let begin = clusterState.coverage.begin(of: .namingServer, on: event.node)
     while old.count <= node { old.append(OldConnections()) }
-    if old[node].clients.contains(event.client), beginsAfter(old[node].limit) { return }
+    if old[node].logBegin != begin { old[node] = OldConnections(logBegin: begin) }
+    if old[node].clients.contains(event.client) { return }
     let made = Instant(clusterState.names.epochMilliseconds(event.client))
-    guard !beginsAfter(made - settled - 1) else {
-      if !beginsAfter(old[node].limit) { old[node] = OldConnections() }
+    guard made - settled > begin else {
       old[node].clients.insert(event.client)
-      old[node].limit = max(old[node].limit, made - settled - 1)
       return
     }
     if losses.open[event.node]?.note.clients.contains(event.client) == true { return }

@@ -7,7 +7,7 @@ import Primitives
 /// One cause is reported per node: for example, an unreadable file also explains why the node has no peers.
 struct ClusterConfRules: Detector {
   /// How long member lists may differ while a cluster starts or grows, in ms.
-  var settling = Tolerance.leaving
+  var settling = OwnDuration.minutes(1)
   /// Time without a "waiting for members" line after which the wait is over, in ms.
   private static let waiting = 10 * NacosTiming.memberWait
 

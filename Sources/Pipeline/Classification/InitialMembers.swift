@@ -12,34 +12,35 @@ struct InitialMembers {
   private static let notificationMs: Int64 = 1_000
 
   private let node: DiscoveredNode
+  private let patterns: PatternSet
   /// The local time from which the logs are analysed.
   private let begin: Int64
   /// The local time at which Nacos wrote `cluster.conf`, which it does at each start and each change of the members.
   private let written: Int64?
 
   /// Returns the members at `begin`, a local time, or at the start of the logs; `final` are those of `cluster.conf`.
-  static func of(_ node: DiscoveredNode, final: [String], begin: Int64?) -> [String] {
+  static func of(_ node: DiscoveredNode, final: [String], begin: Int64?, _ patterns: PatternSet)
+    -> [String]
+  {
     guard !final.isEmpty else { return final }
-    let search = InitialMembers(node: node, begin: begin ?? .min, written: time(of: node.confFiles))
+    let search = InitialMembers(
+      node: node, patterns: patterns, begin: begin ?? .min, written: time(of: node.confFiles))
     return search.members(final: Set(final)).sorted()
   }
 
   private func members(final: Set<String>) -> Set<String> {
     var configured: [(at: Int64, members: Set<String>)] = []
-    readLines(of: .nacosCluster, containing: " to : [Member{") { at, line in
-      configured.append((at, Self.addresses(line)))
+    readLists(of: .memberList, in: .nacosCluster, containing: "Member{") { at, lists in
+      configured.append((at, lists[.members] ?? []))
       return true
     }
     var first: Set<String>?
     var added = configured.first.map { final.subtracting($0.members) } ?? []
     var seen: Set<String> = []
-    readLines(of: .namingServer, containing: "healthy server list changed") { at, line in
-      guard let start = line.firstRange(of: "old: "), let middle = line.firstRange(of: ", new: "),
-        start.upperBound <= middle.lowerBound
-      else { return true }
-      let old = Self.addresses(line[start.upperBound..<middle.lowerBound])
-      let new = Self.addresses(line[middle.upperBound...])
-      guard !old.isEmpty else { return true }
+    readLists(of: .healthyListChanged, in: .namingServer, containing: "server list") { at, lists in
+      guard let old = lists[.oldMembers], let new = lists[.members], !old.isEmpty else {
+        return true
+      }
       first = first ?? old
       seen.formUnion(old)
       // A new member counts as healthy at once. One that recovers does not change the configured list.
@@ -56,10 +57,14 @@ struct InitialMembers {
     return members.union(first)
   }
 
-  /// Calls `body` with each matching message up to the writing of `cluster.conf`, until it returns false.
-  private func readLines(
-    of kind: LogKind, containing text: StaticString, _ body: (Int64, String) -> Bool
+  /// Calls `body` with the lists of each such event up to the writing of `cluster.conf`, until it returns false.
+  ///
+  /// `text` only saves matching the other lines, of which there can be gigabytes.
+  private func readLists(
+    of event: EventKind, in kind: LogKind, containing text: StaticString,
+    _ body: (Int64, [EventField: Set<String>]) -> Bool
   ) {
+    let expressions = expressions(of: event)
     let end = written.map { $0 + Self.notificationMs } ?? .max
     for stream in node.streams
     where LogKind.of(fileName: stream.name + ".log") == kind && begin < end
@@ -74,15 +79,35 @@ struct InitialMembers {
           guard record.timestamp >= begin, ByteSearch.find(text, in: line.span) != nil else {
             continue
           }
-          guard body(record.timestamp, String(decoding: line, as: UTF8.self)) else { return false }
+          guard let lists = expressions.lazy.compactMap({ Self.lists(in: line, $0, $1) }).first
+          else { continue }
+          guard body(record.timestamp, lists) else { return false }
         }
         return written != nil || read < Self.reach
       }
     }
   }
 
-  private static func addresses(_ list: some StringProtocol) -> Set<String> {
-    MemberList.addressSet(MemberList.addresses(String(list)))
+  private func expressions(of event: EventKind) -> [(LineExpression, [PatternSet.NamedGroup])] {
+    zip(patterns.definitions, patterns.fields).compactMap { definition, fields in
+      guard definition.event == event.rawValue, case .expression(let source) = definition.shape
+      else { return nil }
+      return (try? LineExpression(source)).map { ($0, fields) }
+    }
+  }
+
+  private static func lists(
+    in line: ArraySlice<UInt8>, _ expression: LineExpression, _ fields: [PatternSet.NamedGroup]
+  ) -> [EventField: Set<String>]? {
+    guard let groups = expression.groups(of: line) else { return nil }
+    var lists: [EventField: Set<String>] = [:]
+    for field in fields where field.group < groups.count {
+      guard let name = EventField(rawValue: field.name), let text = groups[field.group] else {
+        continue
+      }
+      lists[name] = MemberList.addressSet(MemberList.addresses(text))
+    }
+    return lists
   }
 
   /// Reads the first line of `cluster.conf`, such as `#2027-01-01T17:40:37.505962738` (`MemberUtil.syncToFile`).

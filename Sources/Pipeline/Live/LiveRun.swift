@@ -113,7 +113,8 @@ package struct LiveRun: ~Copyable {
     }
     let confFiles = follow.confFiles
     let setup = TimelineSetup(
-      plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), isLive: true,
+      plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), patterns.patterns,
+      isLive: true,
       begins: begins)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.probe = probe

@@ -18,29 +18,31 @@ extension ShortAnswer {
   }
 
   private static func cut(_ entry: Entry, _ words: Localizer) -> [Statement] {
-    let all = entry.statements.map { Sentences.split($0.text.plainText) }
-    let sizes = all.map { $0.map(wordCount) }
+    let all = entry.statements.map { Sentences.split(formatted: $0.text) }
+    let sizes = all.map { $0.map { wordCount($0.plainText) } }
     // The advice for a command stays whole, because it has the command's limits.
-    var counts = zip(entry.statements, all).map { one, sentences in
-      one.role == .proof || one.role == .step && (!entry.commands.isEmpty || entry.keepsAdvice)
-        ? sentences.count : one.role <= .step ? min(1, sentences.count) : 0
+    var kept = zip(entry.statements, all).map { one, sentences in
+      let isWhole =
+        one.role == .proof || one.role == .step && (!entry.commands.isEmpty || entry.keepsAdvice)
+      return Set(sentences.indices.prefix(isWhole ? sentences.count : one.role <= .step ? 1 : 0))
     }
     let counted = all.indices.filter { entry.statements[$0].role != .proof }
-    func size(_ index: Int) -> Int { sizes[index].prefix(counts[index]).reduce(0, +) }
+    func size(_ index: Int) -> Int { kept[index].reduce(0) { $0 + sizes[index][$1] } }
     for index in counted.sorted(by: { entry.statements[$0].role < entry.statements[$1].role }) {
-      let limit = entry.statements[index].role == .step ? maxStepWords : maxTaskWords
-      for next in sizes[index].dropFirst(counts[index]) {
-        guard size(index) + next <= limit, counted.map(size).reduce(next, +) <= maxTaskWords else {
+      let one = entry.statements[index]
+      let limit = one.role == .step ? maxStepWords : maxTaskWords
+      for next in Array(one.keySentences) + all[index].indices where !kept[index].contains(next) {
+        let more = sizes[index][next]
+        guard size(index) + more <= limit, counted.map(size).reduce(more, +) <= maxTaskWords else {
           break
         }
-        counts[index] += 1
+        kept[index].insert(next)
       }
     }
     return entry.statements.enumerated().compactMap { index, one in
-      guard counts[index] < all[index].count else { return one }
-      let kept = all[index].prefix(counts[index]).map { RichText($0) }
-      return kept.isEmpty
-        ? nil : Statement(one.role, kept.joined(separator: words.gap), topic: one.topic)
+      guard kept[index].count < all[index].count else { return one }
+      let text = kept[index].sorted().map { all[index][$0] }.joined(separator: words.gap)
+      return text.isEmpty ? nil : Statement(one.role, text, topic: one.topic)
     }
   }
 

@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// Says which consumer kept an instance too long, in an answer that is narrowed to one subject.
 extension ShortAnswerBuilder {

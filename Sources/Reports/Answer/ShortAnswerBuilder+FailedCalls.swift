@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 extension ShortAnswerBuilder {
   /// Entries for failed calls that have ended, one for each kind.

@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// The "what happened" part of the answer: node problems, instance faults and user operations.
 extension ShortAnswerBuilder {

@@ -49,18 +49,18 @@ extension ShortAnswerBuilder {
     }
     // Harm that is over must not push the command of a task off the screen.
     let hasCommand = sections.tasks.contains { $0.command != nil }
-    let missing = main.wrongListings.filter {
+    let missing = main.wrongListings.borrowed.filter {
       $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
     }
     let first =
       stale.isEmpty
-      ? RichText() : entry(ofStale: stale.sorted(on: \.longestMs, by: >)).paragraph(words)
+      ? RichText() : entry(ofStale: stale).paragraph(words)
     return [first, sections.sentence(on: Harm(missing))].joined(separator: words.gap)
   }
 
   /// A request that failed or was undone has the entry of its finding instead.
   private func staleInstances(of incident: Incident) -> [[Report.WrongListing]] {
-    incident.wrongListings.filter { $0.kind == .stale && $0.isCertain }.byInstance.filter { rows in
+    incident.harm.of(.stale).instances.filter { rows in
       rows.contains {
         $0.operations.isEmpty || ![.cameBack, .requestFailed].contains($0.mechanism)
       }
@@ -87,7 +87,7 @@ extension ShortAnswerBuilder {
     }
     let rows = instances.flatMap(\.self)
     let says = WordingAnswer.keptMany(
-      count: rows.byInstance.count,
+      count: instances.count,
       listings: sections.abbreviatedList(services, Self.maxServices, separator: words.listComma),
       nodes: sections.enumeration(rows.map(\.node)))
     return entry(words(says), rows)

@@ -1,3 +1,5 @@
+import Primitives
+
 extension ShortAnswerBuilder {
   /// The present state of the instances that the report is narrowed to, if nothing else is said about them.
   func presentStates() -> [RichText] {

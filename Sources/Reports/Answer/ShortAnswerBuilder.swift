@@ -259,7 +259,14 @@ struct ShortAnswerBuilder {
   /// The explanation of a logged error if the input is a short excerpt; empty for longer logs.
   func why(_ finding: Report.Finding) -> [Statement] {
     guard !report.input.isHistory, finding.isLoggedError else { return [] }
-    return [Statement(.explanation, sections.localized(finding.text))]
+    var statement = Statement(.explanation, sections.localized(finding.text))
+    // If the exception and the cause do not both fit, the shorter one stays.
+    let sentences = Sentences.split(statement.text.plainText)
+    let cause = finding.usualCause.map { Sentences.split(sections.localized($0).plainText) } ?? []
+    if let range = sentences.firstRange(of: cause), cause.joined().count < sentences[0].count {
+      statement.keySentences = range
+    }
+    return [statement]
   }
 
   /// The title of the first finding with the subjects of the similar ones, and any further sentences.

@@ -31,15 +31,13 @@ struct NodeProblemWording {
 
   /// The problem with its kind, nodes, state and texts.
   var worded: Report.NodeProblem {
-    let texts = texts(lasting: durationMs)
+    let texts = texts
     var made = Report.NodeProblem(problem, nodes: nodes, isFromAnswers: isFromAnswers)
     (made.title, made.text) = (
       (problem.isOver ? nil : texts.ongoingTitle) ?? texts.title, texts.text
     )
     // One line shows no duration, so a text that states one is replaced.
-    if durationMs < Tolerance.sameMoment, !isFromAnswers,
-      texts.text != self.texts(lasting: CivilCalendar.day).text
-    {
+    if durationMs < Tolerance.sameMoment, !isFromAnswers, texts.text.hasPlaceholder("time") {
       made.text = WordingNote.onlyAMoment.message
     }
     made.advice =
@@ -54,7 +52,7 @@ struct NodeProblemWording {
     return made
   }
 
-  private func texts(lasting durationMs: Int64) -> ProblemTexts {
+  private var texts: ProblemTexts {
     templates.texts(
       count: problem.count, detail: problem.decidingLog.map { InputText($0) } ?? detail,
       groups: NameList(problem.groups.map { InputText($0) }),

@@ -8,15 +8,15 @@ extension ReportBuilder {
   private static let recentMs = OwnDuration.minutes(15)
 
   /// Fills `activity` and `longestRecentStallMs` of the report's nodes.
-  func addActivity(_ problems: [NodeProblem]) {
+  func addActivity(_ assessment: LogAssessment) {
     guard report.nodes.count == clusterState.nodeCount else { return }
     report.nodes = zip(report.nodes, clusterState.servers).map { node, id in
       var node = node
-      let absences = problems.filter { $0.isUnresponsive && $0.nodes == [id] }
+      let absences = assessment.problems.filter { $0.isUnresponsive && $0.nodes == [id] }
       let stalls = clusterState.interruptions.stalls(on: id).filter { stall in
         !absences.contains { $0.kind == .down && overlap($0, stall) }
       }
-      let collections = clusterState.collections(on: id)
+      let collections = assessment.collections[id, default: []]
         .filter { $0.pause.isFull || $0.pause.durationMs >= Tolerance.sameMoment }.map {
           $0.from...$0.until
         }

@@ -35,17 +35,26 @@ extension ReportBuilder {
     let problems = NodeProblemIndex(problems)
     let lags = Dictionary(
       firstOf: report.operations.borrowed.filter { $0.hasLag }.map { ($0.id, $0.effects) })
+    let subscribers = Dictionary(
+      uniqueKeysWithValues: Set(rows.borrowed.map { $0.row.subscribers }).map {
+        ($0, $0.compactMap(name).sorted())
+      })
+    var subjects: [InstanceKey: Report.Subject] = [:]
     return rows.map { row, finding in
+      let instance = subjects[row.key] ?? subject(of: row.key)
+      subjects[row.key] = instance
       var made = Report.WrongListing(
-        row, subject(of: row.key), on: node(row.node) ?? "", at: table.history.moment)
+        row, instance, on: node(row.node) ?? "", at: table.history.moment)
       made.operations = row.operations.map { clusterState.operations[$0] }.map {
         id(of: $0, subject(Finding.Subject($0)))
       }
       let lagCause = made.operations.first.flatMap { lags[$0] }?.first { $0.node == made.node }?
         .lag?.cause
       made.cause = lagCause ?? row.cause(among: problems).map { report.nodeProblems[$0].id }
-      (made.finding, made.evidence) = (finding.map { findings[$0].id }, evidence.ids(row.evidence))
-      made.subscribers = row.subscribers.compactMap(name).sorted()
+      (made.finding, made.evidence) = (
+        finding.map { findings.borrowed.withElement(at: $0) { $0.id } }, evidence.ids(row.evidence)
+      )
+      made.subscribers = subscribers[row.subscribers] ?? []
       return made
     }
   }
@@ -59,6 +68,11 @@ extension ReportBuilder {
     let wrong = Set(rows.reversed().map(\.key).distinct.prefix(HistoryArchive.maxCount))
     let all = table.records.filter {
       $0.key.client.isNone && !$0.key.host.isNone && ($0.isArchived || wrong.contains($0.key))
+    }
+    .map { record in
+      var drawn = record
+      drawn.tracks = table.history.withAllAbsences(record.tracks)
+      return drawn
     }
     guard since != nil || until != nil else { return all }
     let called = Dictionary(grouping: calls) { clusterState.names.ip($0.instance) }

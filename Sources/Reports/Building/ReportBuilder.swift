@@ -121,7 +121,6 @@ package final class ReportBuilder {
     }
     findings += standing.borrowed.filter(isWanted)
     truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
-    let problems = assessment.problems
     let shownProblems = nodeProblems(
       concluded.problems.filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
@@ -162,7 +161,7 @@ package final class ReportBuilder {
     report.nodeProblems = shownProblems.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, shownProblems)
     report.members = members(standing, history)
-    addActivity(problems)
+    addActivity(assessment)
     report.unreadMemberCount = max(
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
     report.unresolvedIssues = unresolvedIssues(open, shownProblems)

@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// The small chart of one incident.
 extension ReportSections {

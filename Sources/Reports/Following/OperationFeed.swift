@@ -1,5 +1,6 @@
 import Detectors
 import Analysis
+import Primitives
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
 struct OperationFeed {

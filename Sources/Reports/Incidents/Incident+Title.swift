@@ -39,7 +39,7 @@ extension Incident {
   func withHarm(_ title: some MessageArgument) -> Message {
     guard let count = countForTitle else { return title.message }
     let affected = WordingSummary.affected(count: count, what: title)
-    let emptied = harm.emptiness.instances.count
+    let emptied = harm.emptiness.instanceCount
     return (emptied > 0 ? WordingSummary.andEmptied(count: emptied, what: affected) : affected)
       .message
   }

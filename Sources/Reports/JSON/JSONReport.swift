@@ -1,5 +1,6 @@
 import Detectors
 import Analysis
+import Primitives
 
 /// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
 ///

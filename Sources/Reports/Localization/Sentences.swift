@@ -2,16 +2,25 @@
 enum Sentences {
   /// Splits the text after each full stop; the dots of an address or a setting are none.
   static func split(_ text: String) -> [String] {
-    // Among characters, a combining mark after a space would hide that space.
     let scalars = Array(text.unicodeScalars)
-    var sentences: [String] = []
+    return ranges(in: scalars).map { String(String.UnicodeScalarView(scalars[$0])) }
+  }
+
+  /// Splits the text in the same way, and keeps its formatting.
+  static func split(formatted text: RichText) -> [RichText] {
+    ranges(in: Array(text.plainText.unicodeScalars)).map(text.slice)
+  }
+
+  /// Among characters, a combining mark after a space would hide that space.
+  private static func ranges(in scalars: [Unicode.Scalar]) -> [Range<Int>] {
+    var sentences: [Range<Int>] = []
     var start = 0
     for (index, scalar) in scalars.enumerated() {
       let next = index + 1
       if index == start, scalar == " " {
         start = next
       } else if next == scalars.count || scalar == "。" || scalar == "." && scalars[next] == " " {
-        sentences.append(String(String.UnicodeScalarView(scalars[start..<next])))
+        sentences.append(start..<next)
         start = next
       }
     }

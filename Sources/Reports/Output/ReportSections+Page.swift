@@ -153,7 +153,7 @@ extension ReportSections {
     let faults = findings.filter { $0.severity >= .warning }
     let harm = Harm(report.wrongListings)
     if !harm.isEmpty {
-      figures.append(("\(harm.instances.count)", words(WordingPage.affectedInstances)))
+      figures.append(("\(harm.instanceCount)", words(WordingPage.affectedInstances)))
     }
     let others =
       harm.isEmpty

@@ -276,8 +276,8 @@ package enum ShortAnswerText {
         || entry.isMinor && !limits.advisesMinor,
         let gist = entry.gist
       {
-        let opening = Sentences.split(entry.advice.plainText).prefix(1).map { RichText($0) }
-        says[0] = ([gist] + (limits.hasShortAdvice ? opening : [])).joined(separator: words.gap)
+        let opening = Sentences.split(formatted: entry.advice).prefix(limits.hasShortAdvice ? 1 : 0)
+        says[0] = ([gist] + opening).joined(separator: words.gap)
       } else if place == 0 || limits.lines > 1 {
         says += entry.texts(.proof)
       }

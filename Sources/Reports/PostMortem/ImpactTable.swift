@@ -17,7 +17,7 @@ struct ImpactTable {
     if case let rest = services[named.endIndex...], !rest.isEmpty {
       rows.append(
         [words(WordingImpactTable.others(count: rest.count))]
-          + cells(of: Harm(rest.flatMap(\.rows)), isSum: true))
+          + cells(of: harm.joining(rest), isSum: true))
     }
     let titles: [WordingImpactTable] = [.affected, .stale, .missing, .empty, .subscribers]
     let head = [words(WordingPage.service)] + titles.map { words($0) }
@@ -31,7 +31,7 @@ struct ImpactTable {
   }
 
   private func cells(of harm: Harm, isSum: Bool = false) -> [RichText] {
-    let count = harm.instances.count
+    let count = harm.instanceCount
     return [
       harm.population.map { words(WordingImpactTable.share(count: count, total: $0)) }
         ?? "\(count)",
@@ -44,12 +44,12 @@ struct ImpactTable {
     guard !harm.isEmpty else { return RichText() }
     let (nodes, time) = (sections.place(of: harm), sections.duration(of: harm))
     guard isCounted else { return words(WordingImpactTable.emptyCell(nodes: nodes, time: time)) }
-    let addresses = harm.instances.compactMap { $0[0].subject.address }
-    let isNamed = !harm.isWidespread && addresses.count == harm.instances.count
+    let addresses = harm.isWidespread ? [] : harm.instances.compactMap { $0[0].subject.address }
+    let isNamed = addresses.count == harm.instanceCount
     let who =
       isNamed
       ? sections.codes(addresses, separator: words.listComma)
-      : words(WordingImpactTable.count(count: harm.instances.count))
+      : words(WordingImpactTable.count(count: harm.instanceCount))
     return words(WordingImpactTable.cell(nodes: nodes, time: time, who: who))
   }
 

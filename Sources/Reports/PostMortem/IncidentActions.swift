@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// The checklist of an incident: its open tasks, what to investigate, and how to prevent it.
 struct IncidentActions {

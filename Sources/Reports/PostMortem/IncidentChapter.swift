@@ -24,7 +24,7 @@ struct IncidentChapter {
   var time: RichText {
     guard let from = incident.start, sections.clock.isKnown(from) else { return RichText() }
     let measured =
-      incident.nodeProblems.map(\.interval) + [incident.harm.rows.interval]
+      incident.nodeProblems.map(\.interval) + [incident.harm.interval]
       + incident.findings.filter { $0.calls != nil }.map(\.interval)
     let end =
       incident.nodeProblems.isEmpty ? incident.interval.to : Report.Interval(around: measured).to
@@ -47,7 +47,7 @@ struct IncidentChapter {
             ? WordingReport.maintenance(period: $0)
             : problems.allSatisfy(\.isOver) ? .fault(period: $0) : .faultSince(period: $0))
       },
-      length(of: harm.rows.interval, isOver: harm.isOver).map {
+      length(of: harm.interval, isOver: harm.isOver).map {
         words(WordingReport.listsWrong(period: $0))
       },
     ].compactMap(\.self)

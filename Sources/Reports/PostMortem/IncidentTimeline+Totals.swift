@@ -11,11 +11,11 @@ extension IncidentTimeline {
 
   func course(of all: Harm, _ priority: Milestone.Priority = .essential) -> [Milestone] {
     WrongListing.Kind.allCases.map(all.of).flatMap { harm -> [Milestone] in
-      guard let first = harm.rows.first else { return [] }
+      guard let first = harm.first else { return [] }
       let (count, name, isStale) = (
-        harm.instances.count, sections.instanceName(first.subject), first.kind == .stale
+        harm.instanceCount, sections.instanceName(first.subject), first.kind == .stale
       )
-      let simultaneous = harm.rows.filter {
+      let simultaneous = harm.rows.borrowed.filter {
         $0.subject == first.subject && $0.from - first.from <= Tolerance.usualSync
       }
       let nodes = sections.place(of: Harm(simultaneous))
@@ -27,13 +27,13 @@ extension IncidentTimeline {
         (begin, end) = (.firstOf(count: count, what: begin), isStale ? .staleEnds : .missingEnds)
       }
       return milestone(at: first.from, priority, words(begin))
-        + milestone(at: harm.isOver ? harm.rows.interval.to : nil, priority, words(end))
+        + milestone(at: harm.isOver ? harm.interval.to : nil, priority, words(end))
     }
   }
 
   private func emptiness(_ harm: Harm) -> [Milestone] {
     guard let last = harm.instances.map({ $0[0] }).max(by: { $0.from < $1.from }) else { return [] }
-    let count = harm.instances.count
+    let count = harm.instanceCount
     let text: WordingMilestone =
       count > 1
       ? .lastEmptied(count: count)

@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// The incident report: a title, a chapter for each incident, and a folded appendix.
 struct PostMortem {

@@ -8,7 +8,7 @@ extension ReportSections {
   func totals(of harm: Harm) -> [RichText] {
     let (emptiness, missing) = (harm.emptiness, harm.of(.missing))
     // One list of services is enough for the two.
-    let isNamed = emptiness.instances.count == missing.byService.count
+    let isNamed = emptiness.instanceCount == missing.serviceCount
     return [
       emptySentence(emptiness), sentence(on: harm.of(.stale)),
       sentence(on: missing, withServices: !isNamed),
@@ -17,7 +17,7 @@ extension ReportSections {
 
   private func emptySentence(_ emptiness: Harm) -> RichText {
     guard !emptiness.isEmpty else { return RichText() }
-    let (count, names) = (emptiness.instances.count, services(of: emptiness))
+    let (count, names) = (emptiness.instanceCount, services(of: emptiness))
     let (nodes, time) = (place(of: emptiness), duration(of: emptiness))
     return words(
       count == 1
@@ -27,12 +27,12 @@ extension ReportSections {
 
   /// How many instances of one kind were wrong, where and for how long; empty if there are none.
   func sentence(on harm: Harm, withServices: Bool = true) -> RichText {
-    guard let first = harm.rows.first else { return RichText() }
-    let (count, serviceCount) = (harm.instances.count, harm.byService.count)
+    guard let first = harm.first else { return RichText() }
+    let (count, serviceCount) = (harm.instanceCount, harm.serviceCount)
     if count == 1, first.kind == .stale {
       return words(
         WordingHarm.keptListing(
-          name: instanceName(first.subject), nodes: enumeration(harm.rows.map(\.node)),
+          name: instanceName(first.subject), nodes: enumeration(harm.nodes),
           time: duration(of: harm)))
     }
     let who: RichText =
@@ -55,38 +55,36 @@ extension ReportSections {
 
   /// "3 of 12 instances", or "3 instances" if the logs do not show how many there were.
   private func share(of harm: Harm) -> WordingHarm {
-    harm.population.map { .share(count: harm.instances.count, total: $0) }
-      ?? .instances(count: harm.instances.count)
+    harm.population.map { .share(count: harm.instanceCount, total: $0) }
+      ?? .instances(count: harm.instanceCount)
   }
 
   private func services(of harm: Harm) -> RichText {
     abbreviatedList(
-      harm.byService.map { subject($0.rows[0].subject.serviceOnly) }, Self.maxNames,
+      harm.byService.compactMap(\.first).map { subject($0.subject.serviceOnly) }, Self.maxNames,
       separator: words.listComma)
   }
 
   /// The nodes that were wrong, without claiming that each was wrong about each instance.
   func place(of harm: Harm) -> RichText {
-    let nodes = Set(harm.rows.map(\.node))
-    let isUniform = harm.isUniform
-    let common = harm.instances.reduce(nodes) { $0.intersection($1.map(\.node)) }
+    let (nodes, common, isUniform) = (harm.nodes, harm.commonNodes, harm.isUniform)
     if !isUniform, !common.isEmpty {
-      return words(WordingHarm.onAtLeast(nodes: enumeration(Array(common))))
+      return words(WordingHarm.onAtLeast(nodes: enumeration(common)))
     }
     if nodes.count > 2, nodes.count == report.nodes.count, report.unreadMemberCount == 0 {
       return words(isUniform ? WordingHarm.onAllNodes : .onSomeNodes)
     }
-    let names = enumeration(Array(nodes))
+    let names = enumeration(nodes)
     return words(isUniform ? WordingHarm.onNodes(nodes: names) : .onSomeOf(nodes: names))
   }
 
   /// The longest time for which one node was wrong about one instance.
   func duration(of harm: Harm) -> RichText {
-    let all = harm.instances.flatMap(\.byNode)
+    let all = harm.times
     let worst = all.max { $0.milliseconds < $1.milliseconds }
     let time = lasting(all.map(\.milliseconds))
     if !harm.isOver { return words(WordingHarm.soFar(time: time)) }
-    return worst?.rows.count ?? 1 > 1 ? words(WordingHarm.inAll(time: time)) : time
+    return worst?.rowCount ?? 1 > 1 ? words(WordingHarm.inAll(time: time)) : time
   }
 
   /// "for 5 s", or "for up to 5 s" if the times differ.
@@ -102,9 +100,9 @@ extension ReportSections {
   func explanation(of harm: Harm) -> RichText? {
     let isV1 = assessment.scope.writers.contains(where: \.isV1)
     let nodes =
-      harm.isUniform ? enumeration(harm.rows.map(\.node)).message : WordingHarm.someNodes.message
+      harm.isUniform ? enumeration(harm.nodes).message : WordingHarm.someNodes.message
     let text: WordingMechanismCause? =
-      switch harm.rows[0].mechanism {
+      switch harm.first?.mechanism ?? .unknown {
       case .oldConnection: .oldConnection
       case .offlineNotReceived:
         isV1 ? .changeNotCopied(nodes: nodes) : .offlineNotReceived(nodes: nodes)
@@ -128,7 +126,7 @@ extension Incident {
   /// The step against each mechanism of its wrong listings, the worst first.
   var preventions: [Message] {
     harm.byMechanism.compactMap { alike -> WordingAction? in
-      switch alike.rows[0].mechanism {
+      switch alike.first?.mechanism ?? .unknown {
       case .oldConnection: .waitForOldConnections
       case .offlineNotReceived, .removalNotReceived: .confirmOffline
       case .notLoaded: .waitForLoad

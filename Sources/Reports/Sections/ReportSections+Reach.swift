@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 // The table of who reached whom during an incident.
 extension ReportSections {

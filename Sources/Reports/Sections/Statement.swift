@@ -49,6 +49,8 @@ struct Statement {
   var evidence: [String] = []
   /// True if it quotes a task to introduce the step, so that an output with the tasks omits it.
   var quotesTask = false
+  /// The indices of the sentences that a shortened text keeps before all others.
+  var keySentences = 0..<0
 
   init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
     (self.role, self.text, self.topic) = (role, text, topic)
@@ -57,7 +59,6 @@ struct Statement {
 
 /// The summaries of the incidents, which several parts of a report need.
 final class StatementCache {
-
   /// By `Incident.rank`.
   var summaries: [Int: IncidentSummary] = [:]
 }

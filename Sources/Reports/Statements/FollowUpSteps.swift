@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// The actions after an incident's open tasks: what to investigate, and how to prevent a repetition.
 struct FollowUpSteps {
@@ -47,7 +48,7 @@ struct FollowUpSteps {
   /// Only the logs of consumers show whether an empty list made calls fail.
   private var consumerCheck: [Statement] {
     guard !incident.harm.emptiness.isEmpty, sections.report.applications.isEmpty else { return [] }
-    let time = sections.period(incident.harm.rows.interval, isOver: incident.harm.isOver)
+    let time = sections.period(incident.harm.interval, isOver: incident.harm.isOver)
     return [Statement(.action, words(WordingAction.checkConsumers(time: time)))]
   }
 
@@ -100,7 +101,7 @@ struct FollowUpSteps {
         .recheckOffline,
         !lostState.isEmpty
           && (!incident.harm.isWidespread
-            || incident.harm.rows.contains { $0.mechanism == .cameBack })
+            || incident.harm.has(.cameBack))
       ),
       (.onlineAfterStart, incident.faults(.offlineInherited).contains(where: \.isOngoing)),
       (.spreadInstances, incident.host != nil && !incident.faults(.serviceEmpty).isEmpty),

@@ -169,10 +169,10 @@ struct IncidentCause {
     }
     let all = incident.harm.byMechanism.compactMap { harm -> Item? in
       guard var item = mechanism(of: harm) else { return nil }
-      let count = harm.instances.count
-      if harm.rows[0].kind == .missing {
+      let count = harm.instanceCount
+      if harm.first?.kind == .missing {
         item.label = { .wereMissing(certainty: $0, count: count) }
-      } else if incident.harm.instances.count > 1 {
+      } else if incident.harm.instanceCount > 1 {
         item.label = { .stayedListed(certainty: $0, count: count) }
       }
       return item
@@ -212,7 +212,7 @@ struct IncidentCause {
 
   /// Nil unless the same Raft outage explains all these rows.
   private func lostLeader(on harm: Harm, after operation: Report.Operation) -> Item? {
-    let wrong = Set(harm.rows.map(\.node))
+    let wrong = Set(harm.nodes)
     guard let outage = raftOutage(of: Array(wrong), after: operation),
       wrong.isSubset(of: outage.nodes.affected),
       let from = outage.interval.from, let to = outage.interval.to
@@ -329,7 +329,7 @@ struct IncidentCause {
       suspects.append(.sync(instance: instance))
     }
     if cause(.operationFailed, of: operation)?.verdict == .ruledOut,
-      !incident.harm.rows.contains(where: { $0.mechanism == .requestFailed }),
+      !incident.harm.has(.requestFailed),
       let node = operation.requestedAt?.node
     {
       suspects.append(.failedRequest(node: node))

@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 extension IncidentSummary {
   /// Summarises one of the incidents of `sections`, or reuses its summary.

@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 extension IncidentSummaryBuilder {
   /// The task that comes before the step against a node problem's cause.

@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 // Summaries of node problems during which no node missed an offline or removal.
 extension IncidentSummaryBuilder {
@@ -139,7 +140,7 @@ extension IncidentSummaryBuilder {
     }
     // A story has room for one open request, or else for the wrong listings.
     let isStated = leftOnline?.statement.role == .harm
-    let listed = Harm(incident.harm.rows.filter { !isStated || $0.kind == .missing && !$0.isOver })
+    let listed = isStated ? incident.harm.of(.missing).ongoing : incident.harm
     let counted = Set(listed.emptiness.rows.map(\.subject))
     let (shown, emptied) = (
       caused.filter { $0.isEmptyService && counted.contains($0.subject.serviceOnly) },

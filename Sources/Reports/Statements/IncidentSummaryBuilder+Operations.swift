@@ -194,7 +194,7 @@ extension IncidentSummaryBuilder {
       : lagging.allSatisfy { $0.state == .applied }
         ? .caughtUp(end: until, nodes: nodes) : .listedUntil(end: until)
     // Its end is not that of the incident.
-    if let end, let last = incident.harm.rows.interval.to,
+    if let end, let last = incident.harm.interval.to,
       last - end > Report.Timeline.usualDelayMs, incident.wrongListings.allSatisfy(\.isOver),
       let time = time(last)
     {

@@ -19,7 +19,8 @@ extension IncidentSummaryBuilder {
 
   /// The ids of the findings and operations that the wrong listings account for.
   var listingIDs: [String] {
-    incident.harm.rows.flatMap { $0.operations + [$0.finding].compactMap(\.self) }.distinct
+    incident.harm.rows.borrowed.map { $0.operations + [$0.finding].compactMap(\.self) }.joined()
+      .distinct
   }
 
   private func totalsWithoutProblem() -> Draft {
@@ -45,13 +46,13 @@ extension IncidentSummaryBuilder {
   }
 
   private var endOfHarm: RichText {
-    let open = Harm(incident.harm.rows.filter { !$0.isOver }).instances
+    let open = incident.harm.ongoing.instances
     guard open.count <= (incident.nodeProblems.isEmpty ? 0 : failedRequests.count) else {
       return words(
         WordingHarm.stillWrong(count: open.count, names: names(open.map { $0[0].subject })))
     }
     guard !incident.unresolvedIssues.contains(where: { $0.isCertain && $0.kind == .stillShown }),
-      let end = incident.harm.rows.interval.to, let time = time(end)
+      let end = incident.harm.interval.to, let time = time(end)
     else { return RichText() }
     return withDelayAfterFault(words(WordingHarm.lastEnded(time: time)), end: end)
   }

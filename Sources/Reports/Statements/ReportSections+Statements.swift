@@ -1,3 +1,5 @@
+import Primitives
+
 extension [Statement] {
   /// The same statements as one list item.
   func asItem(_ number: Int, _ label: RichText = RichText(), citing evidence: [String] = [])

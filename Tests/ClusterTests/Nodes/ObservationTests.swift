@@ -49,6 +49,20 @@ struct ObservationTests {
     #expect(states == [.fails, .works, .worksSometimes, .unknown])
   }
 
+  @Test("a node that fails to reach an unknown address is not known to reach any peer")
+  func unknownAddress() {
+    var scene = Scenario()
+    for second in stride(from: 50.0, through: 110, by: 5) {
+      scene.sent(1, to: 9, ok: false, at: second)
+      scene.sent(1, to: 2, ok: true, at: second + 1)
+      scene.sent(2, to: 1, ok: true, at: second + 2)
+    }
+    let (cluster, period) = (scene.play(to: 130), Scenario.at(50)...Scenario.at(110))
+    #expect(cluster.distroState(direction(1, 2), in: period) == .unknown)
+    #expect(cluster.distroState(direction(2, 1), in: period) == .works)
+    #expect(cluster.failingDirections(in: period).isEmpty)
+  }
+
   @Test("lost directions divide any number of nodes into groups", arguments: [3, 4, 5, 7])
   func groups(count: Int) {
     let nodes = (1...count).map { NodeID(UInt16($0)) }

@@ -1,3 +1,4 @@
+import Analysis
 import Foundation
 import Input
 import Reports
@@ -70,10 +71,12 @@ struct ChangedMembersTests {
       var plan = RunOptions()
       plan.sources = [SourceArgument(folder.appendingPathComponent("node1").path)]
       let nodes = BatchRun(plan, Analysis.patterns).discovery.nodes
-      #expect(TimelineSetup(plan, nodes).initialMembers == [addresses(old)])
+      #expect(
+        TimelineSetup(plan, nodes, Analysis.patterns.patterns).initialMembers == [addresses(old)])
       // A run that begins after the change does not see it.
       #expect(
-        TimelineSetup(plan, nodes, begins: ["node1": .max]).initialMembers == [addresses(1...3)])
+        TimelineSetup(plan, nodes, Analysis.patterns.patterns, begins: ["node1": .max])
+          .initialMembers == [addresses(1...3)])
     }
   }
 }

@@ -37,12 +37,17 @@ package struct Blockage: Sendable {
   /// Nil while the fault lasts.
   private let ended: Instant?
   private let tolerance: Tolerance
+  private let runsLate: Bool
+
+  /// How long after its start a fault can have a first effect, in ms.
+  package static let longestOnsetMs = Tolerance.offlineStateExpiry
 
   package init(
-    _ definition: NodeCause.Definition, began: Instant, ended: Instant?, memberCount: Int
+    _ definition: NodeCause.Definition, began: Instant, ended: Instant?, memberCount: Int,
+    runsLate: Bool = false
   ) {
     (recoveryMs, self.began, self.ended) = (definition.blocks, began, ended)
-    tolerance = Tolerance(memberCount: memberCount)
+    (tolerance, self.runsLate) = (Tolerance(memberCount: memberCount), runsLate)
   }
 
   /// The period in which something that needs any of these channels can fail; nil if the fault blocks none of them.
@@ -56,5 +61,22 @@ package struct Blockage: Sendable {
 
   package func explains(_ needs: [NodeChannel], at moment: Instant) -> Bool {
     window(for: needs)?.contains(moment) == true
+  }
+
+  /// True if the fault is over, and only a channel that recovers slowly can still be blocked.
+  package func isFading(at moment: Instant) -> Bool {
+    ended.map { moment > $0 + Tolerance.recovery } ?? false
+  }
+
+  /// True in the middle of a long fault, where a new symptom is probably another fault.
+  package func isLongUnderWay(at moment: Instant) -> Bool {
+    moment - began > Self.longestOnsetMs && moment < (ended ?? .distantFuture) - Tolerance.recovery
+  }
+
+  /// True if the fault itself, and not its recovery, can have held up a change that was missing from `from` to `to`.
+  package func holdsUp(from: Instant, to: Instant) -> Bool {
+    // A node that runs late shows that only with its next timer.
+    from <= (ended ?? .distantFuture) + (runsLate ? NacosTiming.connectionCheck : 0)
+      && began <= to + tolerance.firstFailure
   }
 }

@@ -62,7 +62,12 @@ package enum NodeCause: String, CaseIterable, Sendable {
     }
   }
 
-  package var definition: Definition {
+  package var definition: Definition { Self.table[self] ?? row }
+
+  /// A row has several sets and dictionaries, so each is built only once.
+  private static let table = Dictionary(uniqueKeysWithValues: allCases.map { ($0, $0.row) })
+
+  private var row: Definition {
     switch self {
     case .restart:
       Definition(

@@ -161,7 +161,9 @@ package struct NodeProblem: Sendable {
   package var tolerance: Tolerance { Tolerance(memberCount: memberCount) }
 
   package var blockage: Blockage {
-    Blockage(definition, began: began, ended: isOver ? ended : nil, memberCount: memberCount)
+    Blockage(
+      definition, began: began, ended: isOver ? ended : nil, memberCount: memberCount,
+      runsLate: signs[.runsLate] == true)
   }
 
   package func blocks(_ channel: NodeChannel) -> Bool { definition.blocks[channel] != nil }
@@ -202,5 +204,13 @@ package struct NodeProblem: Sendable {
   /// True if `moment` lies within the problem's duration, extended on both sides by a margin in ms.
   package func lasts(at moment: Instant, within margin: Int64 = 0) -> Bool {
     moment >= began - margin && moment <= ended + margin
+  }
+}
+
+extension [NodeProblem] {
+  /// The time in which any of the problems lasts, extended on both sides by a margin in ms.
+  package func times(within margin: Int64 = 0) -> PeriodSet {
+    PeriodSet(
+      borrowed.map { ($0.began - margin)..<Swift.max($0.began - margin, $0.ended + margin + 1) })
   }
 }

@@ -5,32 +5,33 @@ package import Primitives
 /// A host that gets every push is one entry, however many pushes there are.
 package final class PushLog {
   /// The pushes of one list to all subscribers.
-  private struct Round {
-    var at: Instant
-    /// The number of instances in the list; -1 if it is not logged.
-    var size: Int32
+  package struct Round {
+    package let at: Instant
+    /// Negative if it is not logged.
+    fileprivate let loggedSize: Int32
+
+    /// The number of instances in the list; nil if it is not logged.
+    package var size: Int? { loggedSize < 0 ? nil : Int(loggedSize) }
   }
 
   /// A period in which a host got every list.
-  private struct Subscription: BitwiseCopyable {
+  struct Subscription: BitwiseCopyable {
     var from: Instant
     var to: Instant
   }
+
+  typealias Subscriber = (host: NameID, period: Subscription)
 
   /// The pushes of one service on one node.
   private final class Pushes {
     var rounds: [Round] = []
     var current = IDMap<NameID, Subscription>()
-    var ended: [(host: NameID, period: Subscription)] = []
+    var ended: [Subscriber] = []
     /// The times of the last two rounds.
     var (previous, latest) = (Instant.distantPast, Instant.distantPast)
 
-    var subscriptions: [(host: NameID, period: Subscription)] {
-      ended + current.map { ($0.key, $0.value) }
-    }
-
     func beginRound(at time: Instant, size: Int32) {
-      rounds.append(Round(at: time, size: size))
+      rounds.append(Round(at: time, loggedSize: size))
       (previous, latest) = (latest, time)
     }
 
@@ -44,11 +45,7 @@ package final class PushLog {
   private var last = Pushes()
 
   private func pushes(of service: ServiceID, on node: NodeID) -> Pushes? {
-    pushes(of: service, onNode: Int(node.rawValue))
-  }
-
-  private func pushes(of service: ServiceID, onNode row: Int) -> Pushes? {
-    let column = Int(service.rawValue)
+    let (row, column) = (Int(node.rawValue), Int(service.rawValue))
     return row < all.count && column < all[row].count ? all[row][column] : nil
   }
 
@@ -86,26 +83,8 @@ package final class PushLog {
     }
   }
 
-  /// The hosts that got a list during a period and, with `withEarlier`, those that got the last list before it.
-  func subscribers(
-    of service: ServiceID, on node: NodeID, during period: ClosedRange<Instant>, withEarlier: Bool
-  ) -> Set<NameID> {
-    guard let own = pushes(of: service, on: node) else { return [] }
-    let next = own.rounds.partitioningIndex { $0.at >= period.lowerBound }
-    let from = withEarlier ? own.rounds[..<next].last?.at ?? .distantPast : period.lowerBound
-    let hasRound = withEarlier || own.rounds[next...].first.map { period.contains($0.at) } == true
-    let held = own.subscriptions.filter {
-      $1.from <= period.upperBound && $1.to >= from && (hasRound || $1.from >= from)
-    }
-    var latest = Dictionary(held.map { ($0.host, $0.period.to) }, uniquingKeysWith: max)
-    // A host that has subscribed on another node since its last push has moved there.
-    for other in all.indices where withEarlier && other != node.rawValue {
-      for (host, next) in pushes(of: service, onNode: other)?.subscriptions ?? []
-      where next.from <= period.lowerBound && latest[host] ?? next.from < next.from {
-        latest[host] = nil
-      }
-    }
-    return Set(latest.keys)
+  func subscribers(of service: ServiceID, on node: NodeID) -> [Subscriber] {
+    pushes(of: service, on: node).map { $0.ended + $0.current.map { ($0.key, $0.value) } } ?? []
   }
 
   /// A new process has no subscribers, which counts as a list that nobody got.
@@ -115,15 +94,13 @@ package final class PushLog {
     }
   }
 
-  /// The last list that a node pushed before a time, and the first after it, as far as their sizes are logged.
-  package func lists(of service: ServiceID, on node: NodeID, around time: Instant) -> [(
-    at: Instant, size: Int
-  )] {
+  /// The last list that a node pushed before a time, and the first after it.
+  package func rounds(of service: ServiceID, on node: NodeID, around time: Instant) -> (
+    before: Round?, next: Round?
+  ) {
     let rounds = pushes(of: service, on: node)?.rounds ?? []
     let next = rounds.partitioningIndex { $0.at >= time }
-    return (rounds[..<next].suffix(1) + rounds[next...].prefix(1)).filter { $0.size >= 0 }.map {
-      ($0.at, Int($0.size))
-    }
+    return (rounds[..<next].last, rounds[next...].first)
   }
 
   func forget(before horizon: Instant) {
@@ -135,27 +112,5 @@ package final class PushLog {
         _ = own.current.removeValue(forKey: host)
       }
     }
-  }
-}
-
-extension ClusterState {
-  /// The hosts that held a node's list of a service during a period, as far as its push log shows them.
-  package func subscribers(
-    of service: ServiceID, on node: NodeID, during period: ClosedRange<Instant>, withEarlier: Bool
-  )
-    -> Set<NameID>
-  {
-    guard state(of: node).isV1(at: period.lowerBound) else {
-      return pushLog.subscribers(of: service, on: node, during: period, withEarlier: withEarlier)
-    }
-    // The push lines of 1.x name no namespace.
-    let namesakes = (1...names.serviceCount).map { ServiceID(UInt32($0)) }.filter {
-      names.serviceName($0) == names.serviceName(service) && names.group($0) == names.group(service)
-    }
-    guard namesakes.count(where: { viewsOfService[$0] != nil }) < 2 else { return [] }
-    return Set(
-      namesakes.flatMap {
-        pushLog.subscribers(of: $0, on: node, during: period, withEarlier: withEarlier)
-      })
   }
 }

@@ -112,6 +112,11 @@ extension Coverage {
       && !cluster.history(of: node).wasCutOff(from: from, to: to)
   }
 
+  /// The time of the first line of a log; the distant future if there is none.
+  package func begin(of log: LogKind, on node: NodeID) -> Instant {
+    has(log, on: node) ? cluster.state(of: node).extent(of: log).first : .distantFuture
+  }
+
   /// The time of the earliest line in any log of the node; the distant future if there is none.
   func firstLine(of node: NodeID) -> Instant {
     LogKind.allCases.map { cluster.state(of: node).extent(of: $0).first }.min() ?? .distantFuture

@@ -9,14 +9,39 @@ extension ClusterHistory {
   ]
 
   /// Completes the tracks that the replays gave for an instance; `life` is that of its provider.
-  package func completed(_ tracks: [ListingTrack], of key: InstanceKey, _ life: ProviderLife?)
-    -> [ListingTrack]
-  {
+  ///
+  /// With `isSparse`, absences of nodes outside the instance's life are left out; a long run has hundreds of them.
+  package func completed(
+    _ tracks: [ListingTrack], of key: InstanceKey, _ life: ProviderLife?, isSparse: Bool = false
+  ) -> [ListingTrack] {
     var tracks = tracks
     if let life { addRegistrations(of: key, life, to: &tracks) }
     let before = tracks
-    for index in tracks.indices { hideAbsences(in: &tracks[index], on: index, before) }
+    let period = isSparse ? lifetime(in: tracks, life) : .distantPast ..< .distantFuture
+    for index in tracks.indices {
+      hideAbsences(in: &tracks[index], on: index, before, during: period)
+    }
     return tracks
+  }
+
+  /// Adds the absences that sparse tracks lack.
+  package func withAllAbsences(_ tracks: [ListingTrack]) -> [ListingTrack] {
+    zip(tracks, absences).map { track, absences in
+      var track = track
+      for absence in absences where absence.from > .distantPast { track.hide(absence) }
+      return track
+    }
+  }
+
+  /// The time from the first moment at which the instance ran or a node may have held it, until just after the last.
+  private func lifetime(in tracks: [ListingTrack], _ life: ProviderLife?) -> Range<Instant> {
+    var periods = life?.stages.ranges { $0.kind.shouldBeListed == true } ?? []
+    for track in tracks {
+      periods += track.ranges { $0.isRegistered || $0.state == .hidden }
+    }
+    let from = periods.lazy.map { $0.lowerBound }.min() ?? .distantPast
+    let to = periods.lazy.map { $0.upperBound }.max() ?? .distantFuture
+    return (from - Tolerance.recovery)..<(to + Tolerance.recovery)
   }
 
   /// Completes a history with the registrations alone, for a node that is known to serve.
@@ -39,7 +64,7 @@ extension ClusterHistory {
     _ life: ProviderLife, _ offline: Steps<OfflineState>, to track: inout ListingTrack,
     on index: Int
   ) {
-    let replayed = track
+    let (replayed, offlinePeriods) = (track, offline.periods)
     for (range, holding) in life.holdings[index].periods {
       if holding.isInOldStore {
         track.change(from: range.lowerBound, to: range.upperBound) {
@@ -75,7 +100,7 @@ extension ClusterHistory {
             && (step.reason == .noList || replayed.step(at: stage.since - 1).state == .online)
           let isOpen =
             isUnsettled || step.state == .gone || step.state == .unknown && isDead && !step.isBehind
-          for (part, state) in offline.periods where part.overlaps(from..<to) {
+          for (part, state) in offlinePeriods where part.overlaps(from..<to) {
             if case .online = state, !isOpen { continue }
             if case .expired = state, step.state == .online && step.from >= part.lowerBound {
               continue
@@ -188,14 +213,17 @@ extension ClusterHistory {
   }
 
   /// Makes the state unknown while a node served no list, or its logs do not cover the time.
-  private func hideAbsences(in track: inout ListingTrack, on index: Int, _ all: [ListingTrack]) {
+  private func hideAbsences(
+    in track: inout ListingTrack, on index: Int, _ all: [ListingTrack],
+    during period: Range<Instant>
+  ) {
     func hide(_ reason: ListingReason, from: Instant, to: Instant = .distantFuture, since: Instant?)
     {
-      track.change(from: from, to: to) { $0.assume(.unknown, because: reason, since: since) }
+      track.hide(NodeHistory.Absence(reason: reason, from: from, to: to, since: since))
     }
     let (node, own) = (nodes[index].node, all[index])
     // Lost lines may be the reason why the node differs from one that changed during a hole in its logs.
-    for hole in nodes[index].problems where hole.kind == .logHole {
+    for hole in logHoles[index] {
       for other in all where other.last.state.isListed == own.last.state.isListed.map({ !$0 }) {
         guard let changed = other.since, changed > own.since ?? .distantPast,
           hole.lasts(at: changed, within: Tolerance.usualSync)
@@ -208,14 +236,25 @@ extension ClusterHistory {
       let next = muted.until.flatMap { end in own.steps.first { $0.from > end }?.from }
       hide(.logMuted, from: muted.from, to: next ?? .distantFuture, since: muted.from)
     }
-    for absence in absences[index] {
+    for absence in absences[index]
+    where absence.from == .distantPast
+      || absence.from < period.upperBound && absence.to > period.lowerBound
+    {
       // A node whose logs begin with its start has usually loaded nothing yet.
       if absence.reason == .down, absence.from == .distantPast,
         own.step(at: absence.to - 1).state.isListed != true
       {
         continue
       }
-      hide(absence.reason, from: absence.from, to: absence.to, since: absence.since)
+      track.hide(absence)
+    }
+  }
+}
+
+extension ListingTrack {
+  fileprivate mutating func hide(_ absence: NodeHistory.Absence) {
+    change(from: absence.from, to: absence.to) {
+      $0.assume(.unknown, because: absence.reason, since: absence.since)
     }
   }
 }

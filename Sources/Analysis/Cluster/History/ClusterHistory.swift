@@ -31,6 +31,7 @@ package struct ClusterHistory {
   /// One for each server, in node order.
   package let nodes: [NodeHistory]
   let absences: [[NodeHistory.Absence]]
+  let logHoles: [[NodeProblem]]
   package let begins: [Instant]
   package let lives: ProviderLives
   private var requestsByHost: [NameID: [Int]] = [:]
@@ -48,6 +49,7 @@ package struct ClusterHistory {
     self.problems = problems
     nodes = cluster.servers.map { NodeHistory($0, cluster, problems: problems) }
     absences = nodes.map { $0.absences(until: moment) }
+    logHoles = nodes.map { $0.problems.filter { $0.kind == .logHole } }
     begins = nodes.map(\.begin)
     lives = ProviderLives(cluster, nodes: nodes, problems: problems, until: moment)
     for instance in cluster.names.allInstances where !cluster.namedInstances.isForgotten(instance) {
@@ -84,9 +86,10 @@ package struct ClusterHistory {
   /// The first successful offline or online of a service after `time`, for which every node rebuilt its list.
   func firstRequest(of service: ServiceID, after time: Instant) -> Instant? {
     let (operations, own) = (cluster.operations, writes[service] ?? ServiceWrites())
-    return (own.named + own.unnamed).filter {
-      operations.start(of: $0) > time
-        && (operations.isSwitch($0) || operations[$0].isUnnamedOffline)
+    return [own.named, own.unnamed].compactMap { ids in
+      ids[ids.partitioningIndex { operations.start(of: $0) > time }...].first {
+        operations.isSwitch($0) || operations[$0].isUnnamedOffline
+      }
     }.map(operations.start(of:)).min()
   }
 

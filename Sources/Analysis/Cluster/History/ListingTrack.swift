@@ -72,6 +72,11 @@ package struct ListingTrack: Sendable {
     index + 1 < steps.count ? steps[index + 1].from : .distantFuture
   }
 
+  /// The periods of the steps that satisfy a predicate, in time order.
+  package func ranges(where isWanted: (ListingStep) -> Bool) -> [Range<Instant>] {
+    steps.indices.compactMap { isWanted(steps[$0]) ? steps[$0].from..<end(of: $0) : nil }
+  }
+
   /// The time at which the last state began; nil if that is not known.
   package var since: Instant? {
     let state = last.state

@@ -18,11 +18,18 @@ package struct NodeHistory {
   package let node: NodeID
   let problems: [NodeProblem]
   private let cluster: ClusterState
+  private var finalRestarts: [Range<Instant>]?
   private var state: NodeState { cluster.state(of: node) }
 
+  fileprivate init(_ node: NodeID, _ cluster: ClusterState) {
+    (self.node, self.cluster, problems) = (node, cluster, [])
+  }
+
+  /// The history for a report, during which no line is read.
   init(_ node: NodeID, _ cluster: ClusterState, problems: [NodeProblem]) {
     (self.node, self.cluster) = (node, cluster)
     self.problems = problems.filter { $0.nodes.contains(node) }
+    finalRestarts = restarts
   }
 
   // MARK: running and serving
@@ -53,14 +60,27 @@ package struct NodeHistory {
   /// The first period without service that has not ended at `moment`; one that goes on ends in the distant future.
   func downtime(from moment: Instant, asOf now: Instant) -> ClosedRange<Instant>? {
     for logged in state.downtimes where logged.upperBound + Tolerance.longestStart > moment {
-      let end = state.servingTime(afterStartAt: logged.upperBound, asOf: now) ?? .distantFuture
-      if end > moment { return logged.lowerBound...end }
+      let whole = untilServing(logged, asOf: now)
+      if whole.upperBound > moment { return whole }
     }
     return state.downSince.map { $0...Instant.distantFuture }
   }
 
+  /// The period without service around the start that the node logged at `up`.
+  package func downtime(ofStartAt up: Instant, asOf now: Instant) -> ClosedRange<Instant>? {
+    state.downtimes.first { $0.upperBound == up }.map { untilServing($0, asOf: now) }
+  }
+
+  private func untilServing(_ logged: ClosedRange<Instant>, asOf now: Instant) -> ClosedRange<
+    Instant
+  > {
+    logged
+      .lowerBound...(state.servingTime(afterStartAt: logged.upperBound, asOf: now) ?? .distantFuture)
+  }
+
   /// The periods from the end of one process until the next served, in time order.
   var restarts: [Range<Instant>] {
+    if let finalRestarts { return finalRestarts }
     var all: [Range<Instant>] = []
     var moment = Instant.distantPast
     while moment < .distantFuture, let next = downtime(from: moment, asOf: cluster.now) {
@@ -196,5 +216,5 @@ package struct NodeHistory {
 
 extension ClusterState {
   /// The history of a node by its own lines so far.
-  package func history(of node: NodeID) -> NodeHistory { NodeHistory(node, self, problems: []) }
+  package func history(of node: NodeID) -> NodeHistory { NodeHistory(node, self) }
 }

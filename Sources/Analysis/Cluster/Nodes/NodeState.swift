@@ -42,7 +42,7 @@ package final class NodeState {
   /// The times at which the HTTP API or the console came up, which 3.x starts last.
   private(set) var partStarts: [Instant] = []
   /// For each start, the time from the end of the previous process to the line in `started`.
-  package private(set) var downtimes: [ClosedRange<Instant>] = []
+  private(set) var downtimes: [ClosedRange<Instant>] = []
   /// The time of the first line after `lastStop` that cannot be of the stopped process.
   private var resumedAfterStop: Instant?
   package private(set) var stopping: [Citation] = []
@@ -169,7 +169,7 @@ package final class NodeState {
 
   /// The naming module starts late, and the one line about its members may have ended the silence long before.
   private func silence(beforeStart start: Event) -> ClosedRange<Instant>? {
-    guard start.log == .namingServer || start.log == .protocolDistro, let last = lastSilence,
+    guard start.isOfNamingModule, let last = lastSilence,
       let earlier = silenceBeforeLast, start.at - earlier.upperBound <= Tolerance.oneStart,
       last.lowerBound - earlier.upperBound <= Tolerance.sameMoment,
       extent(of: .access).last < earlier.upperBound
@@ -540,4 +540,9 @@ package final class NodeState {
     }
     return (started.last?.at ?? .distantPast) < processStart - Tolerance.longestStart
   }
+}
+
+extension Event {
+  /// True for a line of the module that starts last, so that the process began earlier.
+  var isOfNamingModule: Bool { log == .namingServer || log == .protocolDistro }
 }

@@ -22,7 +22,9 @@ extension ClusterState {
 
   /// The directions in which a member report or a sync failed.
   package func failingDirections(in period: ClosedRange<Instant>) -> [Direction] {
-    observations.distroLinks.filter { !$0.value.outages(in: period).isEmpty }.map(\.key)
+    observations.distroLinks.directions.filter {
+      !$0.to.isNone && !observations.distroLinks[$0].outages(in: period).isEmpty
+    }
   }
 
   /// True if requests kept failing again after others had succeeded.
@@ -32,18 +34,21 @@ extension ClusterState {
     let settled = period.lowerBound + Tolerance.raftNotice
     let needed = max(2, (period.upperBound - period.lowerBound) / Self.relapseMs)
     return [observations.distroLinks[direction], observations.raftLinks[direction]].contains {
-      Int64($0?.outages(in: period).count { $0.isRelapse && $0.from > settled } ?? 0) >= needed
+      Int64($0.outages(in: period).count { $0.isRelapse && $0.from > settled }) >= needed
     }
   }
 
   package func distroState(_ direction: Direction, in period: ClosedRange<Instant>) -> LinkState {
     let history = observations.distroLinks[direction]
-    if history?.outages(in: period).isEmpty == false {
+    if !history.outages(in: period).isEmpty {
       return worksSometimes(direction, in: period) ? .worksSometimes : .fails
     }
+    // A node that fails to reach an address of no known node may mean any of its peers.
+    let toUnknown = observations.distroLinks[Direction(from: direction.from, to: .none)]
+    guard toUnknown.outages(in: period).isEmpty else { return .unknown }
     // A success at either end may lie outside the fault.
     let slack = (period.upperBound - period.lowerBound) / 4
-    if history?.hasSuccess(in: (period.lowerBound + slack)...(period.upperBound - slack)) == true {
+    if history.hasSuccess(in: (period.lowerBound + slack)...(period.upperBound - slack)) {
       return .works
     }
     let wouldFail =
@@ -55,7 +60,7 @@ extension ClusterState {
   /// Raft logs no success, so it counts as working while both ends have a leader and complain of nothing.
   package func raftState(_ direction: Direction, in period: ClosedRange<Instant>) -> LinkState {
     func fails(_ direction: Direction) -> Bool {
-      observations.raftLinks[direction]?.outages(in: period).isEmpty == false
+      !observations.raftLinks[direction].outages(in: period).isEmpty
     }
     if fails(direction) { return worksSometimes(direction, in: period) ? .worksSometimes : .fails }
     let isQuiet = [direction.from, direction.to].allSatisfy {

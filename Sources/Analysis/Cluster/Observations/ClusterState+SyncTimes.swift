@@ -21,7 +21,7 @@ extension ClusterState {
       sends: sends.filter { period.contains($0.upperBound) }.sorted {
         $0.upperBound < $1.upperBound
       },
-      outages: (observations.distroLinks[direction]?.outages(in: period) ?? []).map {
+      outages: observations.distroLinks[direction].outages(in: period).map {
         $0.from...$0.until
       })
   }

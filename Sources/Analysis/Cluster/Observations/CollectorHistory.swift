@@ -71,10 +71,16 @@ extension ClusterState {
   /// How long a server may go without any collection, in ms; an idle one with a large young generation does so.
   private static let longestWithoutCollection = OwnDuration.hours(1)
 
-  /// The long and the full collections of a server that had ended by now, in time order.
-  package func collections(on node: NodeID) -> [GarbageCollection] {
-    observations.collectors[Int(node.rawValue)].pauses.map { collection($0, on: node) }
-      .filter { $0.until <= now + Tolerance.sameMoment }
+  /// The long and the full collections of each server that had ended by now, in time order.
+  /// - Complexity: O(collections)
+  package var collections: [NodeID: [GarbageCollection]] {
+    Dictionary(
+      uniqueKeysWithValues: servers.map { node in
+        let all = observations.collectors[Int(node.rawValue)].pauses.map {
+          collection($0, on: node)
+        }
+        return (node, all.filter { $0.until <= now + Tolerance.sameMoment })
+      })
   }
 
   /// True if the GC log would show the collections from `moment` on.

@@ -75,3 +75,29 @@ struct LinkHistory: Sendable {
     return index < successes.count && successes[index] <= period.upperBound
   }
 }
+
+/// The histories of all directions on one channel; those without a request are empty.
+struct LinkTable {
+  /// By the ids of sender and receiver.
+  private var rows: [[LinkHistory]] = []
+
+  /// The directions that may have a history.
+  var directions: [Direction] {
+    rows.indices.flatMap { from in
+      rows[from].indices.map { Direction(from: NodeID(UInt16(from)), to: NodeID(UInt16($0))) }
+    }
+  }
+
+  subscript(direction: Direction) -> LinkHistory {
+    get {
+      let (from, to) = (Int(direction.from.rawValue), Int(direction.to.rawValue))
+      return from < rows.count && to < rows[from].count ? rows[from][to] : LinkHistory()
+    }
+    _modify {
+      let (from, to) = (Int(direction.from.rawValue), Int(direction.to.rawValue))
+      while rows.count <= from { rows.append([]) }
+      while rows[from].count <= to { rows[from].append(LinkHistory()) }
+      yield &rows[from][to]
+    }
+  }
+}

@@ -8,8 +8,9 @@ package final class NodeObservations {
   private var timers: [TimerHistory]
   private var clients: [ClientHistory]
   private(set) var collectors: [CollectorHistory]
-  private(set) var distroLinks: [Direction: LinkHistory] = [:]
-  private(set) var raftLinks: [Direction: LinkHistory] = [:]
+  /// The receiver is `.none` for all addresses of no known node.
+  private(set) var distroLinks = LinkTable()
+  private(set) var raftLinks = LinkTable()
   /// By sender id and the address of the receiver, in the order of their ends.
   private(set) var sends: [[NameID: [RoundTrips.Send]]]
   private static let maxSendCount = 4_096
@@ -83,10 +84,10 @@ package final class NodeObservations {
     if isSuccess, event.at - Tolerance.retryGap > lastDistroFailure { return }
     guard let direction = direction(of: event, cluster) else { return }
     guard !isSuccess else {
-      return distroLinks[direction, default: LinkHistory()].recordSuccess(at: event.at)
+      return distroLinks[direction].recordSuccess(at: event.at)
     }
     lastDistroFailure = max(lastDistroFailure, event.at)
-    let isNew = distroLinks[direction, default: LinkHistory()].recordFailure(
+    let isNew = distroLinks[direction].recordFailure(
       at: event.at, maxGapMs: cluster.tolerance(at: event.at).reportGap, followsSuccess: false)
     if isNew { revision += 1 }
   }
@@ -107,17 +108,17 @@ package final class NodeObservations {
 
   /// Records a Raft request that failed, or an error about a peer in the Raft log.
   func recordRaftFailure(_ event: Event, _ cluster: ClusterState) {
-    guard let direction = direction(of: event, cluster) else { return }
-    let isNew = raftLinks[direction, default: LinkHistory()].recordFailure(
+    guard let direction = direction(of: event, cluster), !direction.to.isNone else { return }
+    let isNew = raftLinks[direction].recordFailure(
       at: event.at, maxGapMs: Tolerance.raftErrorGap,
       followsSuccess: event.kind == .raftRpcFailed && event.consecutiveErrorCount == 1)
     if isNew { revision += 1 }
   }
 
   private func direction(of event: Event, _ cluster: ClusterState) -> Direction? {
-    guard !event.peer.isNone, let peer = cluster.node(of: event.peer), peer != event.node else {
-      return nil
-    }
+    guard !event.peer.isNone, case let peer = cluster.node(of: event.peer) ?? .none,
+      peer != event.node
+    else { return nil }
     return Direction(from: event.node, to: peer)
   }
 }

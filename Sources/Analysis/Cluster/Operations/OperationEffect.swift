@@ -93,18 +93,3 @@ package struct OperationEffect: Sendable {
     self.reason = reason
   }
 }
-
-/// Stores a large optional value on the heap, so that nil takes only one word.
-///
-/// A day of deployments keeps tens of thousands of effects.
-@propertyWrapper
-package struct Boxed<Value: Sendable>: Sendable {
-  private var box: [Value] = []
-
-  package init() {}
-
-  package var wrappedValue: Value? {
-    get { box.first }
-    set { box = newValue.map { [$0] } ?? [] }
-  }
-}

@@ -28,18 +28,16 @@ extension ClusterState {
         drops.append((host, entry.first.citation))
       }
     }
-    func comeback(of drop: (host: NameID, line: Citation)) -> Citation? {
-      arrivals[drop.host]?.first {
-        (1...OperationStore.window).contains($0.at - drop.line.at)
-      }
-    }
     var all: [MassReconnect] = []
-    var rest = drops.filter { comeback(of: $0) != nil }[...]
+    var rest = drops.compactMap { host, line in
+      arrivals[host]?.first { (1...OperationStore.window).contains($0.at - line.at) }
+        .map { (host: host, line: line, comeback: $0) }
+    }[...]
     while let first = rest.first {
       let group = rest.prefix { $0.line.at - first.line.at <= NacosTiming.idleConnection }
       let hostCount = Set(group.map(\.host)).count
       guard hostCount >= minHostCount, let last = group.last,
-        let back = group.compactMap(comeback).min(by: { $0.at < $1.at }), back.at > last.line.at
+        let back = group.map(\.comeback).min(by: { $0.at < $1.at }), back.at > last.line.at
       else {
         rest.removeFirst()
         continue

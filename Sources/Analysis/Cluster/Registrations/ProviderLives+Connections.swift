@@ -129,8 +129,8 @@ extension ProviderLives {
   private func kind(ofDisconnect line: Line, _ connection: Connection) -> ProviderLife.Stage.Kind {
     if connection.owner == nil {
       let lastVerified = line.at - cluster.clientExpiry(on: line.node)
-      let mayBeCopy = problems.contains {
-        $0.blocks(.distro) && $0.lasts(at: lastVerified, within: Tolerance.deadNode)
+      let mayBeCopy = problems.borrowed.contains {
+        $0.lasts(at: lastVerified, within: Tolerance.deadNode) && $0.blocks(.distro)
       }
       // Every node logs the end of a connection, unless a fault keeps it from some, and none has it again.
       let later = connection.lines.filter { $0.at >= line.at }
@@ -145,9 +145,9 @@ extension ProviderLives {
       }
     }
     // Pods stop all the time, and a fault between the nodes usually spares their connections.
-    let isInFault = clientFaults.contains {
-      !$0.blocksSync && $0.nodes.contains(line.node)
-        && $0.lasts(at: line.at, within: Tolerance.logPause)
+    let isInFault = clientFaults.borrowed.contains {
+      $0.lasts(at: line.at, within: Tolerance.logPause) && !$0.blocksSync
+        && $0.nodes.contains(line.node)
     }
     return isInFault ? .vanished : .disconnected
   }
@@ -158,7 +158,7 @@ extension ProviderLives {
     let end = old.end?.since ?? .distantFuture
     // A connection that ended in an ordinary way before the next began was that of a pod that restarted.
     if old.end?.kind == .disconnected, end <= new.begin { return nil }
-    return clientFaults.last { fault in
+    return clientFaults.borrowed.last { fault in
       let earliest = fault.began - Tolerance.reconnectBeforeLoss
       guard old.owner.map(fault.nodes.contains) ?? true, old.begin <= fault.ended, end >= earliest,
         new.begin >= earliest
@@ -222,7 +222,7 @@ extension ProviderLives {
     if let end = [connection.end?.since, replacedAt].compactMap(\.self).min(),
       steps.last.state == .held, connection.end?.kind != .unknown,
       moment - max(end, steps.all[steps.all.count - 1].from) > Tolerance.deadConnection,
-      !problems.contains(where: { !$0.isOver })
+      !problems.borrowed.contains(where: { !$0.isOver })
     {
       steps.set(.init(state: .unknown), from: end)
     }
@@ -236,7 +236,7 @@ extension ProviderLives {
   /// For a provider that may have reconnected, the time for which each node may hold a connection that no line shows.
   private func unloggedCopies(before first: Connection) -> [Steps<ProviderLife.Holding>]? {
     guard !first.predatesLogs, cluster.isReconnect(first.client) else { return nil }
-    let faults = clientFaults.filter {
+    let faults = clientFaults.borrowed.filter {
       $0.lasts(at: first.begin, within: Tolerance.reconnectBeforeLoss) && !$0.blocksSync
     }
     guard !faults.isEmpty || names.isSecondConnection(first.client) else { return nil }

@@ -2,15 +2,14 @@ import Primitives
 
 // An HTTP provider lives as long as its heartbeats reach any node.
 extension ProviderLives {
-  func lives(at address: AddressID) -> [ProviderLife] {
-    let logged = linesByService(of: .address(address)).compactMap { service, all -> ProviderLife? in
+  func loggedLives(at address: AddressID) -> [ProviderLife] {
+    linesByService(of: .address(address)).compactMap { service, all -> ProviderLife? in
       guard let instance = names.knownInstance(service, address), !isCopyOfConnection(instance)
       else { return nil }
       let earlier = all.prefix { $0.service.isNone }
       return life(
         of: instance, Array(all[earlier.endIndex...]), droppedBy: Set(earlier.map(\.node)))
     }
-    return withFailedRegistrations(logged, at: address).map(withOldStores)
   }
 
   /// While 2.0 and 2.1 keep a second store for 1.x, its lines name gRPC instances by their address too.
@@ -84,8 +83,8 @@ extension ProviderLives {
         $0.at >= silence.droppedAt - Tolerance.requestLine && $0.at < silence.until
       }
       // Its heartbeats may go to a node that has stopped.
-      let fault = clientFaults.last {
-        $0.isUnresponsive && abs(since - $0.began) <= NacosTiming.beatTimeout
+      let fault = clientFaults.borrowed.last {
+        abs(since - $0.began) <= NacosTiming.beatTimeout && $0.isUnresponsive
       }
       let isInFault = silence.lastBeat != nil && during.first?.kind == .unhealthy && fault != nil
       // One that is back as soon as that node is has kept running.
@@ -151,8 +150,9 @@ extension ProviderLives {
         if line.node == node { copy(.unhealthy, at: line.at) }
         continue
       }
-      let cut = problems.last {
-        line.node != node && $0.blocksSync && $0.lasts(at: line.at)
+      let mayBeCut = line.node != node && cutTimes.contains(line.at)
+      let cut = (mayBeCut ? problems : []).borrowed.last {
+        $0.lasts(at: line.at) && $0.blocksSync
           && $0.involves(anyOf: [node, line.node])
       }
       if cut?.isOver != false { copy(.healthy, at: cut?.ended ?? line.at) }

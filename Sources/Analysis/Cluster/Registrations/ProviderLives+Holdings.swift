@@ -9,9 +9,17 @@ extension ProviderLives {
       || (log.loads[line.node] ?? []).contains { abs($0 - line.at) <= Tolerance.usualSync }
   }
 
-  /// True for a line that may only repair a copy, during a fault between the nodes or just after it.
-  func isRepair(_ line: Line) -> Bool {
-    problems.contains { $0.blocks(.distro) && $0.lasts(at: line.at, within: Tolerance.recovery) }
+  func isRepair(_ line: Line) -> Bool { repairTimes.contains(line.at) }
+
+  /// The starts of a server's restarts that change its holding: those among the lines, and the nearest on each side.
+  ///
+  /// The very first also counts, because it ends the initial state.
+  private func restarts(on index: Int, around lines: [Line]) -> [Instant] {
+    let (all, times) = (restarts[index], lines.lazy.map { $0.at })
+    let (begin, end) = (times.min() ?? .distantPast, times.max() ?? .distantPast)
+    let first = max(0, all.partitioningIndex { $0.lowerBound >= begin } - 1)
+    let next = all.partitioningIndex { $0.lowerBound > end + Tolerance.usualSync }
+    return (all[..<first].prefix(1) + all[first...].prefix(next - first + 1)).map { $0.lowerBound }
   }
 
   /// - Parameters:
@@ -31,12 +39,12 @@ extension ProviderLives {
       return Steps(.init(state: .unknown))
     }
     var steps = Steps(ProviderLife.Holding(state: isLogged ? initial : .unknown))
-    var remaining = restarts[index][...]
+    var remaining = restarts(on: index, around: lines)[...]
     var latest = Instant.distantPast
     func restart(before time: Instant) {
-      while let next = remaining.first, next.lowerBound <= time {
+      while let next = remaining.first, next <= time {
         remaining.removeFirst()
-        latest = max(latest, next.lowerBound)
+        latest = max(latest, next)
         steps.set(
           .init(state: isRestoredSilently || !isLogged ? .unknown : .absent, isAfterStart: true),
           from: latest)
@@ -74,9 +82,7 @@ extension ProviderLives {
       steps.set(next, from: latest)
       // A starved node rebuilds its lists long after its lines.
       if next.state == .absent,
-        let slow = nodes[index].problems.last(where: {
-          $0.kind == .slow && !$0.isMild && $0.lasts(at: line.at)
-        })
+        let slow = starvations[index].last(where: { $0.lasts(at: line.at) })
       {
         steps.set(
           .init(state: .unknown), from: latest, to: slow.isOver ? slow.ended : .distantFuture)
@@ -96,7 +102,7 @@ extension ProviderLives {
       let due = line.at + Tolerance.usualSync
       guard steps[due].state == (line.kind == .added ? .absent : .held) else { continue }
       // A node that is cut off has nothing to log, and exchanges nothing that would show its clock.
-      let isCutOff = problems.contains { $0.blocksSync && $0.lasts(at: due) }
+      let isCutOff = cutTimes.contains(due)
       let answer = cluster.coverage.shows(
         .namingServer, on: node, from: line.at, to: due, proof: isCutOff ? .nodeEnd : .both)
       if answer.isComplete, isCutOff || cluster.clocks.isOrdered(node, line.node) { continue }

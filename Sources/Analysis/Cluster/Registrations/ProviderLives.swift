@@ -25,6 +25,15 @@ package final class ProviderLives {
       $1.last - $1.began > NacosTiming.beatTimeout && $1.began <= moment
     }.keys
   ) { names.address($0) }
+  /// The time in which a line may only repair a copy: during a fault between the nodes, or just after it.
+  private(set) lazy var repairTimes = problems.filter { $0.blocks(.distro) }.times(
+    within: Tolerance.recovery)
+  private(set) lazy var cutTimes = problems.filter(\.blocksSync).times()
+  /// The problems that starved each server, in node order.
+  private(set) lazy var starvations = nodes.map {
+    $0.problems.filter { $0.kind == .slow && !$0.isMild }
+  }
+  private var byAddress: [AddressID: [ProviderLife]] = [:]
   private var byHost: [NameID: [ProviderLife]] = [:]
 
   var names: SymbolTable { cluster.names }
@@ -61,13 +70,14 @@ package final class ProviderLives {
   package func unusual() -> [ProviderLife] {
     let logging = cluster.servers.filter { cluster.coverage.has(.namingServer, on: $0) }
     let lastRestart = restarts.joined().map(\.lowerBound).max() ?? .distantPast
+    let (oldTimes, faultTimes) = (oldModes.times(), clientFaults.times(within: Tolerance.recovery))
     let unlogged =
       deadConnections.flatMap { lives(at: $0.host) }
       + rejectedInstances.keys.flatMap { lives(at: $0) }
     return unlogged
       + lives { entry in
         let at = entry.first.at
-        if oldModes.contains(where: { $0.lasts(at: at) }) { return true }
+        if oldTimes.contains(at) { return true }
         guard entry.kind != .unhealthy, let last = log.last(of: entry.holder) else { return true }
         if at < lastRestart, !last.kind.isDeparture { return true }
         if entry.kind.isDeparture {
@@ -77,9 +87,7 @@ package final class ProviderLives {
           {
             return true
           }
-          if clientFaults.contains(where: { $0.lasts(at: at, within: Tolerance.recovery) }) {
-            return true
-          }
+          if faultTimes.contains(at) { return true }
         }
         return !log.isShared(entry, by: logging)
           && !log.isShared(entry, by: logging.filter { cluster.wasMember($0, at: at) })
@@ -95,14 +103,14 @@ package final class ProviderLives {
   }
 
   /// The lives of the providers that these services may have had during their periods.
-  package func lives(during periods: [ServiceID: [ClosedRange<Instant>]]) -> [ProviderLife] {
+  package func lives(during periods: [ServiceID: PeriodSet]) -> [ProviderLife] {
     lives { (entry: RegistrationLog.Entry) in
       guard let own = periods[entry.service], let last = log.last(of: entry.holder) else {
         return false
       }
       let begin = entry.kind == .added ? entry.first.at : .distantPast
       let end = last.kind == .disconnected ? last.first.at : .distantFuture
-      return own.contains { begin <= $0.upperBound && end >= $0.lowerBound }
+      return own.overlaps(from: begin, through: end)
     }
     .filter { periods[$0.key.service] != nil }
   }
@@ -131,6 +139,13 @@ package final class ProviderLives {
     let made = withDeadConnections(lives(ofConnections: connections(at: host)), at: host).map(
       withOldStores)
     byHost[host] = made
+    return made
+  }
+
+  func lives(at address: AddressID) -> [ProviderLife] {
+    if let known = byAddress[address] { return known }
+    let made = withFailedRegistrations(loggedLives(at: address), at: address).map(withOldStores)
+    byAddress[address] = made
     return made
   }
 

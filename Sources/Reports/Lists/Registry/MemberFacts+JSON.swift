@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 // The optional key `facts` of a member in `nacoscope.registry/1`.
 extension Registry.MemberFacts {

@@ -1,5 +1,6 @@
 import Detectors
 import Analysis
+import Primitives
 
 extension ClusterStatus {
   /// Applies a query to a status that has a row for every instance.

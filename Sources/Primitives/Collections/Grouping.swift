@@ -1,7 +1,4 @@
-import Detectors
-
 extension Array {
-
   /// Sorts the elements by time, and splits them wherever one is more than `gapMs` later than the one before.
   package func runs(within gapMs: Int64, by time: (Element) -> Int64) -> [[Element]] {
     var runs: [[Element]] = []

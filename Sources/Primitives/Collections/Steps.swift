@@ -1,5 +1,3 @@
-package import Primitives
-
 /// A value that changes at points in time, and is defined for all time.
 package struct Steps<Value> {
   /// In time order; the first begins in the distant past.
@@ -14,14 +12,22 @@ package struct Steps<Value> {
   }
 
   package var periods: [(range: Range<Instant>, value: Value)] {
-    all.indices.map {
-      (all[$0].from..<($0 + 1 < all.count ? all[$0 + 1].from : .distantFuture), all[$0].value)
-    }
+    all.indices.map { (range(at: $0), all[$0].value) }
+  }
+
+  /// The periods of the values that satisfy a predicate, in time order.
+  package func ranges(where isWanted: (Value) -> Bool) -> [Range<Instant>] {
+    all.indices.compactMap { isWanted(all[$0].value) ? range(at: $0) : nil }
+  }
+
+  private func range(at index: Int) -> Range<Instant> {
+    all[index].from..<(index + 1 < all.count ? all[index + 1].from : .distantFuture)
   }
 
   /// Replaces the values in a period.
   package mutating func set(_ value: Value, from: Instant, to: Instant = .distantFuture) {
     guard from < to else { return }
+    if to == .distantFuture, from > all[all.count - 1].from { return all.append((from, value)) }
     let replaced =
       all.partitioningIndex { $0.from >= from }..<all.partitioningIndex { $0.from > to }
     all.replaceSubrange(

@@ -1,5 +1,3 @@
-package import Primitives
-
 /// Finds periods by time, without a scan of all of them.
 ///
 /// A lookup is a binary search, followed by one step per match and per level of nested periods.
@@ -45,7 +43,7 @@ package struct PeriodIndex {
   }
 
   /// The ascending indices of the periods that end at or after `from` and begin at or before `to`.
-  func overlapping(from: Instant, to: Instant) -> [Int] {
+  package func overlapping(from: Instant, to: Instant) -> [Int] {
     var found = indices(begunBy: to, lastingUntil: from)
     found.sort()
     return found

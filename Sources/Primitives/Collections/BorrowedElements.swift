@@ -35,6 +35,10 @@ package struct BorrowedElements<Element> {
     (0..<array.count).first { withElement(at: $0, isWanted) }.map { array[$0] }
   }
 
+  package func last(where isWanted: (Element) -> Bool) -> Element? {
+    (0..<array.count).last { withElement(at: $0, isWanted) }.map { array[$0] }
+  }
+
   package func contains(where isWanted: (Element) -> Bool) -> Bool {
     (0..<array.count).contains { withElement(at: $0, isWanted) }
   }
