@@ -5,7 +5,7 @@ import Primitives
 // A server whose logging is reloaded can write to another folder for a while, such as `logPath_IS_UNDEFINED`.
 extension ClassifiedNode {
   /// The periods in which each log was written without a pause, by its files.
-  private typealias Activities = [[Path]: [ClosedRange<Int64>]]
+  private typealias Activities = [[DiscoveredFile]: [ClosedRange<Int64>]]
 
   /// Moves each folder that only fills gaps in the `logs` folder of the same installation into the node of that one.
   /// - Complexity: O(bytes) of such neighbours
@@ -50,7 +50,7 @@ extension ClassifiedNode {
 
   private func activity(in kinds: Set<LogKind>, _ known: inout Activities) -> [ClosedRange<Int64>] {
     logs.filter { kinds.contains($0.kind) }.flatMap { log in
-      let files = log.stream.files.map(\.path)
+      let files = log.stream.files
       let periods = known[files] ?? Self.activity(of: log)
       known[files] = periods
       return periods
