@@ -33,11 +33,20 @@ package struct FollowMessage {
       firstOf: report.evidence.read(citedIDs).map { ($0.id, $0) })
     private lazy var skippedWithErrors = report.skippedWithErrors
     private lazy var timelines = Dictionary(grouping: report.timelines, by: \.subject.service)
+    /// The sections without an incident, which every message needs.
+    private var common: ReportSections?
 
     init(_ report: Report) { self.report = report }
 
     /// Sections with at most one incident, so that the cost of a message does not grow with the report.
     func sections(_ options: RenderOptions, of incident: Incident? = nil) -> ReportSections {
+      if let incident { return ReportSections(part(of: incident), options) }
+      let sections = common?.with(options) ?? ReportSections(part(of: nil), options)
+      common = sections
+      return sections
+    }
+
+    private func part(of incident: Incident?) -> Report {
       var part = Report()
       (part.nodes, part.span, part.shutdown) = (report.nodes, report.span, report.shutdown)
       (part.skipped, part.registry) = (skippedWithErrors, report.registry)
@@ -49,7 +58,7 @@ package struct FollowMessage {
         (part.operations, part.unresolvedIssues) = (incident.operations, incident.unresolvedIssues)
         part.timelines = incident.subjects.map(\.service).distinct.flatMap { timelines[$0] ?? [] }
       }
-      return ReportSections(part, options)
+      return part
     }
   }
 

@@ -43,11 +43,16 @@ struct ReportSections {
   }
 
   func translated(to language: Language) -> Self {
+    var options = options
+    options.language = language
+    return with(options)
+  }
+
+  /// The same report for another output.
+  func with(_ options: RenderOptions) -> Self {
     var copy = self
-    copy.options.language = language
-    (copy.words, copy.statementCache) = (
-      Localizer(Redactor(copy.options), shortNames: words.shortNames), StatementCache()
-    )
+    (copy.options, copy.statementCache) = (options, StatementCache())
+    copy.words = Localizer(Redactor(options), shortNames: words.shortNames)
     return copy
   }
 
