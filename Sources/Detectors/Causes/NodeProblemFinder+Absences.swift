@@ -54,7 +54,7 @@ extension NodeProblemFinder {
       let up = cluster.state(of: node).started.first(where: {
         $0.at > one.began && abs($0.at - one.ended) <= Tolerance.recovery
       })?.at,
-      let end = cluster.history(of: node).downtime(ofStartAt: up, asOf: now)?.upperBound, end > up
+      case let end = cluster.history(of: node).serviceBegin(afterStartAt: up, asOf: now), end > up
     else { return }
     (one.isOver, one.isStarting) = (end < .distantFuture, end == .distantFuture)
     one.ended = max(one.ended, one.isOver ? end : now)

@@ -71,11 +71,14 @@ package struct NodeHistory {
     state.downtimes.first { $0.upperBound == up }.map { untilServing($0, asOf: now) }
   }
 
-  private func untilServing(_ logged: ClosedRange<Instant>, asOf now: Instant) -> ClosedRange<
-    Instant
-  > {
-    logged
-      .lowerBound...(state.servingTime(afterStartAt: logged.upperBound, asOf: now) ?? .distantFuture)
+  /// The time from which the start logged at `up` answered over HTTP; `distantFuture` until it does.
+  package func serviceBegin(afterStartAt up: Instant, asOf now: Instant) -> Instant {
+    state.servingTime(afterStartAt: up, asOf: now) ?? .distantFuture
+  }
+
+  private func untilServing(_ down: ClosedRange<Instant>, asOf now: Instant) -> ClosedRange<Instant>
+  {
+    down.lowerBound...serviceBegin(afterStartAt: down.upperBound, asOf: now)
   }
 
   /// The periods from the end of one process until the next served, in time order.

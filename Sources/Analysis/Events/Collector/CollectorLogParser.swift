@@ -94,7 +94,7 @@ package struct CollectorLogParser: Sendable {
   }
 
   private mutating func read(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
-    if collector == nil, let name = Self.collectorName.captures(in: line).first {
+    if let name = Self.collectorName.captures(in: line).first {
       collector = name == "G1" ? .g1 : name == "PS" ? .parallel : .cms
     }
     guard line.first == UInt8(ascii: "[") else { return readLegacy(line, ref) }
