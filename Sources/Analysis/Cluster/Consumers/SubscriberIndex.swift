@@ -27,8 +27,7 @@ package final class SubscriberIndex {
   private let cluster: ClusterState
   /// In node order.
   private var byService: [ServiceID: [Subscriptions]] = [:]
-  private lazy var byName = Dictionary(
-    grouping: (1...cluster.names.serviceCount).map { ServiceID(UInt32($0)) }, by: name)
+  private var byName = ServicesByName()
 
   /// The answers so far; most wrong listings of a service have the same, and share its storage.
   private var answers: Set<[NameID]> = []
@@ -50,13 +49,11 @@ package final class SubscriberIndex {
       return logged(service, on: node, during: period, withEarlier: withEarlier)
     }
     // The push lines of 1.x name no namespace.
-    let namesakes = service.isNone ? [] : byName[name(of: service)] ?? []
+    let names = cluster.names
+    byName.learn(names)
+    let namesakes = byName.of(service, names).filter { names.group($0) == names.group(service) }
     guard namesakes.count(where: { cluster.viewsOfService[$0] != nil }) < 2 else { return [] }
     return Set(namesakes.flatMap { logged($0, on: node, during: period, withEarlier: withEarlier) })
-  }
-
-  private func name(of service: ServiceID) -> [String] {
-    [cluster.names.group(service), cluster.names.serviceName(service)]
   }
 
   private func logged(
