@@ -39,6 +39,9 @@ package final class ServiceReplay {
   /// Caches `holdsHostlessClients` until the replay is extended.
   var holdsHostless: Bool?
 
+  /// Reused by `confirmStale` to avoid allocations.
+  private var staleBuffer: [ClientChange] = []
+
   /// True if transitions and lists are recorded, rather than only the final state.
   let recordsHistory: Bool
 
@@ -256,6 +259,11 @@ package final class ServiceReplay {
   func confirmStale(before now: Instant, _ names: SymbolTable) {
     guard state.pendingSince < now - Tolerance.usualSync else { return }
     var stale: [ClientChange] = []
+    swap(&stale, &staleBuffer)
+    defer {
+      stale.removeAll(keepingCapacity: true)
+      staleBuffer = stale
+    }
     state.pendingSince = .distantFuture
     for (client, pending) in state.removed {
       collectIfStale(pending, of: client, added: false, now, &stale)
