@@ -105,6 +105,16 @@ package struct Retention: Sendable {
 
   // MARK: data
 
+  /// The hosts that a row or its finding shows wrongly listed at `limit`, each with a time well before that began.
+  package func wronglyListedHosts(_ rows: [WrongListing], _ findings: [Finding]) -> [NameID:
+    Instant]
+  {
+    let firstRows = findings.borrowed.filter { $0.ended >= limit }.compactMap { $0.listing }
+    let lasting = (rows.filter { ($0.to ?? limit) >= limit } + firstRows).filter { $0.from < limit }
+    let starts = lasting.map { ($0.key.host, $0.from - Self.marginMs) }
+    return Dictionary(starts) { min($0, $1) }
+  }
+
   package func cites(_ record: RecordRef) -> Bool { records.contains(record) }
 
   /// True if data that spans these records is no longer needed.

@@ -287,7 +287,9 @@ final class Analyzer {
     detectors.forget(retention)
     archivedCount = detectors.operations.results.count - unarchivedCount
     archive.forget(before: horizon, except: retention.operations, clusterState)
-    clusterState.forget(before: retention.limit, except: retention.operations)
+    clusterState.forget(
+      before: retention.limit, except: retention.operations,
+      wronglyListed: retention.wronglyListedHosts(assessment.listings.rows, assessment.findings))
   }
 
   /// Forgets the late records and the full tables from before `horizon`, which make a report incomplete.

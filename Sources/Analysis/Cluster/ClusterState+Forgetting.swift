@@ -14,11 +14,16 @@ extension ClusterState {
   /// Drops the operations that ended before `horizon` and the instances that have been gone since then.
   ///
   /// The operations in `kept` stay, with their instances. So do the writes that decide the state of a registered instance.
+  /// `wronglyListed` has the hosts with a wrong listing at `horizon`, and the time from which each needs its history.
   /// - Complexity: One replay per service and node
-  package func forget(before horizon: Instant, except kept: Set<Int>) {
+  package func forget(
+    before horizon: Instant, except kept: Set<Int>, wronglyListed: [NameID: Instant]
+  ) {
+    historyBegin = max(historyBegin, wronglyListed.values.reduce(horizon, min))
     var inUse = Set(Set(viewsOfService.keys).union(consumers.allServices).flatMap(hostsInUse))
     let deciding = decidingWrites(to: inUse, before: horizon)
-    inUse.formUnion(kept.map { Host(InstanceKey(operations[$0], names)) })
+    let targets = kept.map { Host(InstanceKey(operations[$0], names)) }
+    inUse.formUnion(targets)
     operations.forget(
       before: horizon, except: kept.union(deciding).union(listSizes.unnamedOfflines.values.joined())
     )
@@ -27,7 +32,9 @@ extension ClusterState {
     silentConnections.forget(before: horizon)
     oldStores.forget(before: horizon)
     failedChanges.forget(before: horizon)
-    registrations.forget(before: horizon, keeping: Set(inUse.map(\.ip)), names)
+    forgetRegistrations(
+      before: horizon, inUse: Set(inUse.map(\.ip)),
+      open: Set(wronglyListed.keys).union(targets.map(\.ip)))
     defer {
       let named = named.values.joined().map { (names.service($0), names.ip($0)) }
       consumerNamespaces.forgetProviders(except: named + inUse.map { ($0.service, $0.ip) })
@@ -44,6 +51,20 @@ extension ClusterState {
         disabledRegistrations.forget(service, at: host, names)
         for view in viewsOfService[service] ?? [] { views.forget(host: host, in: Int(view)) }
       }
+    }
+  }
+
+  /// Keeps the whole past of the `open` hosts, and of the others in use as much as decides their state.
+  private func forgetRegistrations(before horizon: Instant, inUse: Set<NameID>, open: Set<NameID>) {
+    let running = servers.filter {
+      coverage.has(.namingServer, on: $0) && history(of: $0).isRunning(at: horizon)
+    }
+    registrations.forget(before: horizon, names) { holder in
+      let host = holder.host(names)
+      let isRecent = registrations.last(of: holder)?.first.at ?? horizon >= horizon
+      guard isRecent || inUse.contains(host) else { return horizon }
+      return open.contains(host)
+        ? .distantPast : registrations.beginOfState(of: holder, at: horizon, on: running)
     }
   }
 

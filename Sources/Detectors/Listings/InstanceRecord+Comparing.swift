@@ -31,7 +31,7 @@ extension InstanceRecord {
     let changes =
       stages.all.map(\.from) + tracks[index].steps.map(\.from)
       + (life?.holdings[index].all.map(\.from) ?? [])
-    let begin = history.begins[index]
+    let begin = max(history.begins[index], history.horizon)
     let times = changes.map { max($0, begin) }.filter { $0 < history.moment }.sorted()
     var found: [(kind: WrongListing.Kind, period: Range<Instant>)] = []
     for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) {

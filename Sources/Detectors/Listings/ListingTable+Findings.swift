@@ -56,7 +56,7 @@ extension ListingTable {
     var latest: [InstanceKey: Int] = [:]
     for (row, _) in unreported {
       if let index = latest[row.key],
-        episodes[index].contains(where: {
+        episodes[index].reversed().contains(where: {
           $0.kind == row.kind && row.from <= ($0.to ?? row.from) + Tolerance.retryGap
         })
       {

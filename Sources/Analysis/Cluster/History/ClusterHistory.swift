@@ -33,6 +33,8 @@ package struct ClusterHistory {
   let absences: [[NodeHistory.Absence]]
   let logHoles: [[NodeProblem]]
   package let begins: [Instant]
+  /// The time from which a live run can still compare the lists with the providers.
+  package var horizon: Instant { cluster.historyBegin }
   package let lives: ProviderLives
   private var requestsByHost: [NameID: [Int]] = [:]
   private var writes: [ServiceID: ServiceWrites] = [:]
@@ -48,7 +50,10 @@ package struct ClusterHistory {
     let problems = problems.filter { $0.began <= moment }
     self.problems = problems
     nodes = cluster.servers.map { NodeHistory($0, cluster, problems: problems) }
-    absences = nodes.map { $0.absences(until: moment) }
+    let kept = cluster.historyBegin
+    absences = nodes.map { node in
+      node.absences(until: moment).filter { $0.from == .distantPast || $0.to >= kept }
+    }
     logHoles = nodes.map { $0.problems.filter { $0.kind == .logHole } }
     begins = nodes.map(\.begin)
     lives = ProviderLives(cluster, nodes: nodes, problems: problems, until: moment)

@@ -76,8 +76,13 @@ struct HeartbeatWatch {
     return all
   }
 
-  mutating func forget(where isGone: (InstanceID) -> Bool) {
-    silences = silences.filter { !isGone($0.key) }
-    returns = returns.filter { !isGone($0.key) }
+  /// Drops the silences of each instance that have ended by `time`; `distantFuture` drops all.
+  mutating func forget(until time: (InstanceID) -> Instant) {
+    for (instance, all) in silences {
+      let limit = time(instance)
+      let kept = all.filter { $0.until > limit }
+      silences[instance] = kept.isEmpty ? nil : kept
+    }
+    returns = returns.filter { time($0.key) < .distantFuture }
   }
 }

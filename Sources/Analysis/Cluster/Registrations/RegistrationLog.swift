@@ -1,6 +1,6 @@
 import Primitives
 
-/// Every change that a node logged to the instances that it holds, for the whole run.
+/// Every change that a node logged to the instances that it holds.
 ///
 /// A change that several nodes log in time is one entry, so an ordinary pod costs two or three.
 final class RegistrationLog {
@@ -169,16 +169,47 @@ final class RegistrationLog {
     return lines.reversed()
   }
 
-  /// Drops the holders whose last line is older than `horizon`, unless their host is still in use.
-  func forget(before horizon: Instant, keeping hosts: Set<NameID>, _ names: SymbolTable) {
-    let kept = entries.filter { entry in
-      last(of: entry.holder)?.first.at ?? horizon >= horizon
-        || hosts.contains(entry.holder.host(names))
+  /// Drops the entries of each holder that are older than its `begin`.
+  func forget(before horizon: Instant, _ names: SymbolTable, begin: (Holder) -> Instant) {
+    var begins: [Holder: Instant] = [:]
+    for entry in entries where entry.first.at < horizon && begins[entry.holder] == nil {
+      begins[entry.holder] = min(begin(entry.holder), horizon)
     }
+    let kept = entries.filter { $0.first.at >= begins[$0.holder] ?? .distantPast }
     (entries, latest) = ([], [])
     kept.forEach(append)
     offlineExpiries = offlineExpiries.filter { $0.value.last ?? horizon >= horizon }
-    heartbeats.forget { !has(.address(names.address($0))) }
+    heartbeats.forget { instance in
+      let holder = Holder.address(names.address(instance))
+      return has(holder) ? begins[holder] ?? .distantPast : .distantFuture
+    }
+  }
+
+  /// The time from which a holder's entries are enough to tell what each of the `nodes` held at `horizon`.
+  func beginOfState(of holder: Holder, at horizon: Instant, on nodes: [NodeID]) -> Instant {
+    func lastRestart(_ node: NodeID) -> Instant {
+      restarts[node]?.last { $0 < horizon } ?? .distantPast
+    }
+    if case .connection = holder {
+      guard let last = last(of: holder), last.first.at < horizon else { return .distantPast }
+      // A restarted node logs each connection that it gets back.
+      let isClosed =
+        last.kind == .disconnected
+        || nodes.contains { last.time(on: $0) != nil && lastRestart($0) > last.first.at }
+      return isClosed ? horizon : .distantPast
+    }
+    let decisive = lines(of: holder, on: nodes, until: horizon).filter {
+      $0.kind == .added || $0.kind == .found || $0.kind.isDeparture
+    }
+    var begin: Instant?
+    for service in Set(decisive.map(\.service)) where !service.isNone {
+      for node in nodes {
+        let line = decisive.last { $0.node == node && ($0.service == service || $0.service.isNone) }
+        let settled = max(line?.citation.at ?? .distantPast, lastRestart(node))
+        begin = min(begin ?? settled, settled)
+      }
+    }
+    return begin ?? .distantPast
   }
 }
 
