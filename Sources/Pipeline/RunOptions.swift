@@ -44,7 +44,7 @@ package struct RunOptions: Sendable {
   package var retentionMs = CivilCalendar.day
   /// How long after its end a result of a live run is final, in ms; no rule looks that far ahead.
   package var finalAfterMs = LiveRun.minRetentionMs
-  /// The local time in ms from which to read each node's logs, as saved by an earlier `follow`; overrides `lookback`.
+  /// The local time in ms from which to read each node's logs, as chosen by an earlier analysis; overrides `lookback`.
   package var resumed: [String: Int64]?
   /// Whether a JSON report is written, which lists the causes that were ruled out.
   package var listsAllCauses = true

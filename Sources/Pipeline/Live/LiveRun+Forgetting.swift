@@ -11,6 +11,8 @@ struct ForgetSchedule {
   /// Results that ended before this time are in `finished` and are no longer analysed.
   var horizon = Instant.distantPast
   var finished = FinishedResults()
+  /// Whether the last report had a task, or a wrong listing or node problem that was not over.
+  var hasOpen = false
   /// The log time at which each loss of input was first reported, by its source and text.
   var losses: [[Message]: Int64] = [:]
 }
@@ -44,6 +46,9 @@ extension LiveRun {
     }
     guard end - (schedule.start ?? end) >= Self.minRetentionMs else { return }
     schedule.reported = end
+    schedule.hasOpen =
+      !report.tasks.isEmpty || report.wrongListings.contains { !$0.isOver }
+      || report.nodeProblems.contains { !$0.isOver }
     let horizon = last - plan.finalAfterMs
     guard horizon > first, horizon - schedule.horizon >= Self.forgetIntervalMs else { return }
     let before = self.report()
@@ -52,6 +57,15 @@ extension LiveRun {
     schedule.finished.add(before, after: self.report(), horizon: horizon.milliseconds)
     schedule.finished.forget(until: end - plan.retentionMs)
     analyzer.forgetLosses(before: schedule.finished.begin)
+  }
+
+  /// Each node's local time in ms before which a restart can skip its logs, as they have left retention and lookback.
+  ///
+  /// Nil while something is open, because its cause may be in those lines.
+  var retainedBegins: [String: Int64]? {
+    guard !schedule.hasOpen, schedule.finished.begin > .distantPast else { return nil }
+    let from = min(schedule.finished.begin.milliseconds, schedule.reported - (plan.lookback ?? 0))
+    return (begins ?? [:]).merging(aheadByServer.mapValues { from + $0 }, uniquingKeysWith: max)
   }
 
   /// The results that `report` lacks, as far as they are still retained.

@@ -246,6 +246,15 @@ extension LiveRun {
       ? Instant.distantPast.milliseconds : time
   }
 
+  /// How far the timestamps of each server are ahead of the log time, in ms.
+  var aheadByServer: [String: Int64] {
+    var aheads: [String: Int64] = [:]
+    for node in analyzer.clusterState.servers {
+      aheads[nodeNames[Int(node.rawValue)]] = analyzer.ahead(node).map { $0.zone + $0.clock }
+    }
+    return aheads
+  }
+
   /// The number of bytes to read again after a restart, which takes about a second.
   private static let bytesAtRestart = 800e6
 
@@ -256,10 +265,7 @@ extension LiveRun {
   /// operation is watched.
   package func begins(before position: Int64, atMost longest: Int64) -> [String: Int64] {
     guard let firstAt = analyzer.firstAt, let last = analyzer.lastAt else { return [:] }
-    var aheads: [String: Int64] = [:]
-    for node in analyzer.clusterState.servers {
-      aheads[nodeNames[Int(node.rawValue)]] = analyzer.ahead(node).map { $0.zone + $0.clock }
-    }
+    let aheads = aheadByServer
     // The bytes read cover the time since this run's start position; only small logs are read in full.
     let began = aheads.compactMap { name, ahead in begins?[name].map { $0 - ahead } }.min()
     let span = last.milliseconds - max(firstAt.milliseconds, began ?? .min)

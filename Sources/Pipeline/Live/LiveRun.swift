@@ -227,9 +227,10 @@ package struct LiveRun: ~Copyable {
     let (marked, lateness, mirrors, reached) = (
       checkpointReport, lateness, mirrors, formerlyReached
     )
-    let schedule = schedule
+    let (schedule, retained) = (schedule, retainedBegins)
+    plan.resumed = retained ?? plan.resumed
     self = LiveRun(
-      plan, newPatterns ?? patterns, mark: checkpoint, begins: begins,
+      plan, newPatterns ?? patterns, mark: checkpoint, begins: retained ?? begins,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
     self.checkpointReport = marked
     self.lateness = lateness

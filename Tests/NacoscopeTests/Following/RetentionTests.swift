@@ -44,9 +44,9 @@ struct RetentionTests {
   }
 
   /// Follows a fixture and then four hours in which the nodes only show that they are running.
-  private func follow(_ name: String, retentionMs: Int64, finalAfterMs: Int64 = Self.hour) throws
-    -> Follower
-  {
+  private func follow(
+    _ name: String, retentionMs: Int64, finalAfterMs: Int64 = Self.hour, restarts: Bool = false
+  ) throws -> Follower {
     let logs = try FixtureReplayer(name)
     defer { logs.remove() }
     var plan = RunOptions()
@@ -70,6 +70,10 @@ struct RetentionTests {
         try file.close()
       }
       follower.step(at: elapsed)
+    }
+    if restarts {
+      follower.run.restart()
+      follower.step(at: 4 * Self.hour + 1_000)
     }
     follower.results = results(of: follower.whole)
     return follower
@@ -148,6 +152,20 @@ struct RetentionTests {
     ]
     #expect(
       states.map { String(decoding: $0, as: UTF8.self).contains(id) } == [true, true, false, false])
+  }
+
+  @Test(
+    "a restart skips the logs from before the retention, unless a task is open",
+    arguments: [("failed-calls", true), ("offline-forgotten", false)])
+  func restart(name: String, skips: Bool) throws {
+    let restarted = try follow(name, retentionMs: Self.hour, restarts: true)
+    let continued = try follow(name, retentionMs: Self.hour)
+    let (report, expected) = (restarted.report, continued.report)
+    let counts = [report, expected].map { $0.nodes.flatMap(\.logs).map(\.records).reduce(0, +) }
+    #expect(skips ? counts[0] < counts[1] / 10 : counts[0] == counts[1])
+    #expect(tasks(of: report) == tasks(of: expected) && report.tasks.isEmpty == skips)
+    let (messages, expectedMessages) = (restarted.messages, continued.messages)
+    #expect(messages == expectedMessages)
   }
 
   @Test("an instance that a node still lists stays a task, with its operation and evidence")
