@@ -6,10 +6,12 @@ struct AdaptiveThrottle {
   let share: Int64
   /// The maximum interval between runs, in ms.
   var maxIntervalMs: Int64 = 30_000
-  /// The maximum interval between urgent runs that take less than a fifth of it, in ms.
+  /// The maximum interval between urgent runs that take less than a fiftieth of it, in ms.
   var maxUrgentIntervalMs: Int64 = 5_000
   /// The ratio of the interval to the duration for urgent runs, until they have used up `burstMs`.
   private static let urgentShare: Int64 = 5
+  /// The same ratio after that, for runs that are too expensive for `maxUrgentIntervalMs`.
+  private static let lastingUrgentShare: Int64 = 50
   /// The time that urgent runs may take beyond the task's share, in ms.
   private static let burstMs: Int64 = 1_000
 
@@ -22,8 +24,9 @@ struct AdaptiveThrottle {
   func isDue(_ now: Int64, urgent: Bool = false) -> Bool {
     let elapsed = now - last
     guard urgent else { return elapsed >= min(max(minIntervalMs, cost * share), maxIntervalMs) }
-    let repayment = min((debtMs - Self.burstMs) * share, maxUrgentIntervalMs)
-    return elapsed >= max(min(cost * Self.urgentShare, maxIntervalMs), repayment)
+    let longest = max(maxUrgentIntervalMs, cost * Self.lastingUrgentShare)
+    let repayment = min((debtMs - Self.burstMs) * share, longest)
+    return elapsed >= min(max(cost * Self.urgentShare, repayment), maxIntervalMs)
   }
 
   /// Whether the task is due and at least `pause` ms have passed since its last run.

@@ -219,12 +219,14 @@ struct FollowLoop: ~Copyable {
     let isQuiet = live.run.judgedCount == analyzedEventCount && !(isDirty && showsAll)
     let pause =
       isQuiet && reported != nil ? FollowLoop.idlePauseMs(afterSilenceMs: now - live.lastGrowth) : 0
-    guard outline.isDue(now, after: pause) || hasPendingChanges else { return }
+    let canForget = live.run.isForgettingDue && live.run.isPastCheckpoint && !hasPendingChanges
+    let mayReport =
+      reports.isDue(now, urgent: true) && (outline.isDue(now, after: pause) || hasPendingChanges)
+    guard mayReport || canForget else { return }
     analyzedEventCount = live.run.judgedCount
     let present = outline.time { live.run.snapshot() }
     let isNews = present.hash != reported || hasPendingChanges
     let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
-    let canForget = live.run.isForgettingDue && live.run.isPastCheckpoint && !hasPendingChanges
     guard isNews || isDirty && showsAll || isAwaited || canForget else {
       return save(now, isNews: false)
     }
