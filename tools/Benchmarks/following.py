@@ -26,6 +26,13 @@ MAX_SHARE = 0.04
 IDLE_SHARE = 0.1
 POLL_SECONDS = 0.5
 STEP_TIMEOUT_SECONDS = 300
+WAIT_SECONDS = 60
+
+
+def start_follow(tool: str, folder: Path) -> subprocess.Popen[bytes]:
+    """Starts `follow`. Its clock runs on while a round is generated, so it must wait for the first lines of that round."""
+    command = [tool, "follow", str(folder), "--wait", str(WAIT_SECONDS), "--fail-on", "never"]
+    return subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
 
 def memory_mib(follower: subprocess.Popen[bytes], field: str) -> float:
@@ -76,8 +83,7 @@ def table(tool: str, folder: Path, hours: float, seconds: int) -> tuple[float, l
     count = timedelta(hours=hours) // sample.length + 1
     rounds = day.rounds_of(sample, count + 1)
     append_all(folder, next(rounds)[1])
-    command = [tool, "follow", str(folder), "--fail-on", "never"]
-    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as follower:
+    with start_follow(tool, folder) as follower:
         try:
             wait_until_idle(follower)
             for _ in range(count - 1):

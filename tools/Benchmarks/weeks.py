@@ -79,8 +79,7 @@ def measure_days(tool: str, folder: Path, days: int) -> list[float]:
     midnight = datetime.combine(BEGIN.date() + timedelta(days=days), datetime.min.time())
     rounds = day.rounds_of(sample, (midnight - BEGIN) // sample.length, earlier)
     following.append_all(folder, next(rounds)[1])
-    command = [tool, "follow", str(folder), "--fail-on", "never"]
-    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as follower:
+    with following.start_follow(tool, folder) as follower:
         try:
             following.wait_until_idle(follower)
             return list(daily_memory(follower, folder, rounds))
