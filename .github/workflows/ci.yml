@@ -18,7 +18,7 @@ jobs:
   gates:
     runs-on: ubuntu-24.04
     # Longer than the deadline of .ci/run, so that its summary is printed.
-    timeout-minutes: 100
+    timeout-minutes: 130
     # The container runs as root, which lets .ci/run install the programs that its gates need.
     container:
       image: swift:6.3.1-bookworm

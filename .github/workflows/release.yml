@@ -24,7 +24,7 @@ jobs:
           - {architecture: x86_64, runner: ubuntu-24.04}
           - {architecture: arm64, runner: ubuntu-24.04-arm}
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 150
+    timeout-minutes: 180
     # The container runs as root, which apt-get and the checks in a chroot need.
     container:
       image: swift:6.3.1-bookworm
