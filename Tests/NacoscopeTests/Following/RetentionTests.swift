@@ -62,9 +62,14 @@ struct RetentionTests {
         TimeFormatter.dateAndTime(end + $0, offsetMinutes: minutes).replacing(".", with: ",")
           + " INFO Client connection 1_10.9.9.9_1 disconnect, remove instances and subscribers\n\n"
       }
-      for node in logs.nodes where node.hasPrefix("node") {
-        let file = try FileHandle(
-          forWritingTo: logs.plain.appendingPathComponent("\(node)/naming-server.log"))
+      for (index, node) in logs.nodes.filter({ $0.hasPrefix("node") }).enumerated() {
+        let log = logs.plain.appendingPathComponent("\(node)/naming-server.log")
+        // Small logs are skipped only as whole files. The nodes take turns, as equal files count as copies.
+        if restarts, elapsed == Self.hour + Int64(index) * Self.hour / 4 {
+          try FileManager.default.moveItem(at: log, to: log.appendingPathExtension("1"))
+          try Data().write(to: log)
+        }
+        let file = try FileHandle(forWritingTo: log)
         try file.seekToEnd()
         try file.write(contentsOf: Data(lines.joined().utf8))
         try file.close()
@@ -161,8 +166,8 @@ struct RetentionTests {
     let restarted = try follow(name, retentionMs: Self.hour, restarts: true)
     let continued = try follow(name, retentionMs: Self.hour)
     let (report, expected) = (restarted.report, continued.report)
-    let counts = [report, expected].map { $0.nodes.flatMap(\.logs).map(\.records).reduce(0, +) }
-    #expect(skips ? counts[0] < counts[1] / 10 : counts[0] == counts[1])
+    let skipped = report.skipped.filter { $0.reason == .older }
+    #expect(skipped.count == (skips ? 3 : 0))
     #expect(tasks(of: report) == tasks(of: expected) && report.tasks.isEmpty == skips)
     let (messages, expectedMessages) = (restarted.messages, continued.messages)
     #expect(messages == expectedMessages)
