@@ -228,7 +228,11 @@ package struct LiveRun: ~Copyable {
       checkpointReport, lateness, mirrors, formerlyReached
     )
     let (schedule, retained) = (schedule, retainedBegins)
-    plan.resumed = retained ?? plan.resumed
+    if let retained {
+      plan.resumed = retained
+      // The skipped lines may be the only ones that show the time zone.
+      plan.machineZone = analyzer.timeline.zones(of: NodeID(1)).last?.minutes ?? plan.machineZone
+    }
     self = LiveRun(
       plan, newPatterns ?? patterns, mark: checkpoint, begins: retained ?? begins,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
