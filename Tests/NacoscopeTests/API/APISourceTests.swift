@@ -36,8 +36,10 @@ struct APISourceTests {
       let status = try cluster.run("status")
       #expect(status.status == 1 && status.out.contains("disagree about 2"), "\(status.out)")
       let result = try cluster.run("analyze", "--format json")
-      let findings = try JSONValue(reading: result.out)["findings"]?.elements ?? []
-      #expect(result.status == 1)
+      let all = try JSONValue(reading: result.out)["findings"]?.elements ?? []
+      // 3.0.3 also gets a notice about a known bug of that release.
+      let findings = all.filter { $0["rule"]?.string != "cluster-risk" }
+      #expect(result.status == 1 && all.count - findings.count == (version == "3.0.3" ? 1 : 0))
       #expect(findings.map { $0["subject"]?["ip"]?.string } == ["10.6.1.2", "10.6.1.1"])
       #expect(
         findings.map { $0["nodes"]?["affected"]?[0]?.string }
