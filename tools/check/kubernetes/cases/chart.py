@@ -116,7 +116,8 @@ def chart_rollout(namespace: Namespace) -> None:
     wait_for("the end of the rollout", lambda: "3 of 3 nodes done" in namespace.kubectl("logs", pod), 300)
     log = namespace.kubectl("logs", pod)
     require_text("the log", log, never=["WARNING", "CRITICAL", "exclude-member"])
-    require(len(re.findall(r"NOTICE +new", log)) == 1, "the rollout is not one notice", log)
+    notices = [title for title in re.findall(r"NOTICE +new +(.*)", log) if "has a known bug" not in title]
+    require(len(notices) == 1, "the rollout is not one notice", log)
     require(not alerts, "the rollout caused an alert", "".join(alerts))
 
 

@@ -72,7 +72,7 @@ def crash_loop(namespace: Namespace) -> None:
     Replay(nacos, HEALTHY).play(until=time_of(HEALTHY, "offline") + 5)
     nacos.crash_repeatedly("nacos-1", written_now(FAILED_START))
     crash = r"nacos-1 [^.]*exit code 1\b"
-    namespace.expect([1, 2], source, says=[crash, INSTANCE], never=[*ALL_CLEAR, "public key", "memory limit"])
+    namespace.expect([1, 2], source, "--appendix", says=[crash, INSTANCE], never=[*ALL_CLEAR, "public key", "memory limit"])
     namespace.allow({"pods/log": ["get"]})
     for one in _live_and_collected(namespace, source, [0, 2]):
         namespace.expect([1, 2], one, says=[crash, "needs its public key"], never=ALL_CLEAR)
