@@ -16,9 +16,9 @@ package struct RunOptions: Sendable {
   package var clocks: [String: Int32] = [:]
   /// The steps of the servers' clocks that an earlier reading of the logs found, by node name and in time order.
   var clockSteps: [String: [ClockStep]] = [:]
+  /// The servers' time zones before a live run restarted without its oldest logs, by node name.
+  var formerZones: [String: TimeZonePeriod] = [:]
   /// This machine's time zone in minutes east of UTC, used if a node's zone cannot be inferred.
-  ///
-  /// A live run that restarts without its oldest logs replaces it with the zone that they showed.
   package var machineZone: Int16 = 0
   /// How long to wait for late records, in ms; nil uses the default.
   package var wait: Int64?

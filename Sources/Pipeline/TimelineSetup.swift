@@ -51,6 +51,7 @@ struct TimelineSetup {
       id: id, name: node.name, zoneMinutes: plan.zones[node.name] ?? plan.zones[""],
       clockMilliseconds: plan.clocks[node.name], members: members(node.confFiles))
     made.likelyZone = node.zone
+    made.formerZone = plan.formerZones[node.name]
     made.clockSteps = plan.clockSteps[node.name] ?? []
     if node.role == .application {
       made.applicationClock = ApplicationClock(probing: node.streams)

@@ -110,6 +110,24 @@ struct ZoneTests {
     #expect(utc(other.batch(), 1).first == start)
   }
 
+  @Test("each node keeps the zone of its older logs, unless its lines show another")
+  func formerZones() {
+    var scene = TimelineScenario(nodes: 3, zone: [480, 345, 60])
+    for (node, minutes) in [(1, 480), (2, 345), (3, 120)] as [(Int, Int16)] {
+      scene.nodes[node - 1].formerZone = TimeZonePeriod(
+        minutes: minutes, basis: .clientID, from: nil)
+      let push = scene.source(node, .namingPush)
+      // The start times differ too much to align the nodes by them.
+      spread(&scene, push, from: start + Int64(node) * 400_000, count: 10)
+    }
+    let access = scene.source(3, .access)
+    scene.zoneSeen(access, start + 1_200_000)
+    let outcome = scene.batch()
+    let zones = (1...3).map { outcome.timeline.zones(of: NodeID(UInt16($0))).map(\.minutes) }
+    #expect(zones == [[480], [345], [60]])
+    #expect(utc(outcome, 2).first == start + 800_000)
+  }
+
   @Test("events wait for their node's zone for at most 120 s of log time")
   func held() {
     var scene = TimelineScenario(nodes: 1, zone: [480])

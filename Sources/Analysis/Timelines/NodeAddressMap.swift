@@ -258,6 +258,8 @@ package struct NodeConfiguration: Sendable {
   package var zoneChanges: [UTCOffsetChange] = []
   /// The time zone suggested by a log collector's timestamps, in minutes east of UTC.
   package var likelyZone: Int16?
+  /// The time zone that a server had in older logs, which are not read again.
+  package var formerZone: TimeZonePeriod?
   /// The offset from the reference clock given with `--clock`, in ms; it overrides the inferred offset.
   package var clockMilliseconds: Int32?
   /// The steps of the node's clock that are already removed from its timestamps, in time order.

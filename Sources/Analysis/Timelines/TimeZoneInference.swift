@@ -11,6 +11,8 @@ struct TimeZoneInference: Sendable {
   var likely: Int16?
   /// The time zone in which the newest record was written when its file was last modified; only live runs set it.
   var fromFileTime: Int16?
+  /// The time zone in older logs that are not read again; it replaces every guess.
+  var former: TimeZonePeriod?
 
   private let option: Int16?
   private var fromAccess: Int16?
@@ -66,6 +68,10 @@ struct TimeZoneInference: Sendable {
   mutating func guess(
     others: [(zone: Int16, firstUTC: Int64)], machine: Int16, isApplication: Bool = false
   ) -> Int16 {
+    if let former {
+      intervals = [TimeZonePeriod(minutes: former.minutes, basis: former.basis, from: nil)]
+      return former.minutes
+    }
     var basis = TimeZoneBasis.assumed
     var minutes = machine
     let zones = Set(others.map(\.zone))

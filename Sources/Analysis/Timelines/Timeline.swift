@@ -97,6 +97,7 @@ package struct Timeline: Sendable {
     for node in nodes {
       zones[Int(node.id.rawValue)] = TimeZoneInference(option: node.zoneMinutes)
       zones[Int(node.id.rawValue)].likely = node.likelyZone
+      zones[Int(node.id.rawValue)].former = node.formerZone
       clocks[Int(node.id.rawValue)] = node.clockMilliseconds
     }
     wait = options.wait(of: options.isLive ? .access : .unknown)

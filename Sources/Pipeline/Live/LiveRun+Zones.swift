@@ -14,6 +14,14 @@ extension LiveRun {
     return analyzer.timeline.suggestZone(of: node, newest: newest, modified: modified)
   }
 
+  /// Keeps the servers' time zones for a restart, which may skip the only lines that show them.
+  mutating func rememberZones() {
+    for node in analyzer.clusterState.servers {
+      guard let zone = analyzer.timeline.zones(of: node).last else { continue }
+      plan.formerZones[nodeNames[Int(node.rawValue)]] = zone
+    }
+  }
+
   /// Guesses the zones that no line has shown in time, by the logs' clock or the monotonic `now`.
   ///
   /// If the file times reveal a zone, only a buffered access log is waited for.

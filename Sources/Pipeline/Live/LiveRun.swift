@@ -230,8 +230,7 @@ package struct LiveRun: ~Copyable {
     let (schedule, retained) = (schedule, retainedBegins)
     if let retained {
       plan.resumed = retained
-      // The skipped lines may be the only ones that show the time zone.
-      plan.machineZone = analyzer.timeline.zones(of: NodeID(1)).last?.minutes ?? plan.machineZone
+      rememberZones()
     }
     self = LiveRun(
       plan, newPatterns ?? patterns, mark: checkpoint, begins: retained ?? begins,
