@@ -116,8 +116,9 @@ def chart_rollout(namespace: Namespace) -> None:
     wait_for("the end of the rollout", lambda: "3 of 3 nodes done" in namespace.kubectl("logs", pod), 300)
     log = namespace.kubectl("logs", pod)
     require_text("the log", log, never=["WARNING", "CRITICAL", "exclude-member"])
-    notices = [title for title in re.findall(r"NOTICE +new +(.*)", log) if "has a known bug" not in title]
-    require(len(notices) == 1, "the rollout is not one notice", log)
+    notices = re.findall(r"NOTICE +new +(.*)", log)
+    require(sum("has a known bug" in title for title in notices) == 1, "the bug of 3.0.3 is not one notice", log)
+    require(len(notices) == 2, "the rollout is not one notice", log)
     require(not alerts, "the rollout caused an alert", "".join(alerts))
 
 
