@@ -1,7 +1,7 @@
 import Detectors
 import Input
 package import Primitives
-package import Reports
+package import Outputs
 
 /// A change of a finding to send to receivers, already redacted and masked.
 package struct AlertChange: Sendable, Equatable {
@@ -9,7 +9,7 @@ package struct AlertChange: Sendable, Equatable {
   package var kind = FindingChange.new
   /// The rule id, or the kind of node problem.
   package var rule = ""
-  package var severity = Report.Severity.info
+  package var severity = Severity.info
   /// The time at which the finding began, in ms since the epoch.
   package var at: Int64?
   /// The start time in the nodes' time zone, such as `07:12:58`; not persisted, so UTC is shown after a restart.
@@ -29,7 +29,7 @@ package struct AlertChange: Sendable, Equatable {
   package init() {}
 
   package init(
-    _ finding: Report.Finding, _ kind: FindingChange, line: [UInt8], _ redactor: Redactor
+    _ finding: Facts.Finding, _ kind: FindingChange, line: [UInt8], _ redactor: Redactor
   ) {
     id = finding.id
     self.kind = kind
@@ -81,7 +81,7 @@ extension AlertChange {
     }
     self.kind = kind
     rule = try reader.readText()
-    guard let severity = Report.Severity(rawValue: try reader.readText()) else {
+    guard let severity = Severity(rawValue: try reader.readText()) else {
       throw .damaged("an alert of no severity")
     }
     self.severity = severity

@@ -1,5 +1,5 @@
 package import Input
-package import Reports
+package import Outputs
 
 /// Delivers alerts: queues changes per receiver, starts the delivery processes and checks their results.
 ///

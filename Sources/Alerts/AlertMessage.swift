@@ -1,5 +1,5 @@
 import Input
-import Reports
+import Outputs
 
 struct AlertMessage: Equatable {
   /// The payload, as JSON or JSON Lines.

@@ -1,6 +1,6 @@
 import Detectors
 import Input
-import Reports
+import Outputs
 
 /// A bounded queue of changes for a chat, command or webhook; when full, it drops and counts the least severe.
 struct AlertQueue: AlertOutbox {
@@ -47,7 +47,7 @@ struct AlertQueue: AlertOutbox {
   /// Changes that are being sent are kept.
   private mutating func dropLeastSevere() {
     let fixed = sending?.changes ?? 0
-    for severity in Report.Severity.allCases where bytes > capacityBytes / 10 * 9 {
+    for severity in Severity.allCases where bytes > capacityBytes / 10 * 9 {
       var kept = Array(changes[..<fixed])
       for change in changes[fixed...] {
         guard change.severity == severity, bytes > capacityBytes / 10 * 9 else {

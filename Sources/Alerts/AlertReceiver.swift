@@ -1,6 +1,6 @@
 import Detectors
 package import Primitives
-package import Reports
+package import Outputs
 
 /// A destination for alerts, with its delivery settings.
 package struct AlertReceiver: Sendable {
@@ -20,7 +20,7 @@ package struct AlertReceiver: Sendable {
   package var title: String
   /// A keyword that the chat bot requires in each message.
   package var keyword: String?
-  package var minSeverity = Report.Severity.warning
+  package var minSeverity = Severity.warning
   package var language = Language.en
   package var perMinute: Int
   /// A hash of the `--alert` argument, which identifies the receiver's queue in the state file.

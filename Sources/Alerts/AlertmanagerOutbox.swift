@@ -202,7 +202,7 @@ struct AlertmanagerOutbox: AlertOutbox {
     writer.beginObject()
     writer.object("labels") {
       $0.member("alertname", "nacos-left-out")
-      $0.member("severity", Report.Severity.warning.rawValue)
+      $0.member("severity", Severity.warning.rawValue)
       $0.member("cluster", receiver.title)
     }
     writer.object("annotations") {

@@ -96,7 +96,7 @@ struct ChatText {
 
   private static func counts(_ changes: [AlertChange], _ language: Language) -> [String] {
     let bad = changes.filter(\.isFiring)
-    var counts = Report.Severity.allCases.reversed().compactMap { severity -> WordingAlert? in
+    var counts = Severity.allCases.reversed().compactMap { severity -> WordingAlert? in
       let count = bad.count { $0.severity == severity }
       return count == 0 ? nil : .severityCount(count: count, severity: severity)
     }

@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 
 enum DeliveryOutcome: Sendable, Equatable {
   case delivered

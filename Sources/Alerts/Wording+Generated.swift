@@ -1,7 +1,7 @@
 // Made by `make patterns` of patterns/words/alerts.yml. Do not edit.
 // swift-format-ignore-file
 
-package import Reports
+package import Outputs
 import Primitives
 
 package struct WordingAlert: MessageArgument, Hashable {

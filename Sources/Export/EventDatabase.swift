@@ -1,6 +1,6 @@
 import CSQLite
 package import Primitives
-package import Reports
+package import Outputs
 
 /// Writes events to an SQLite file (docs/events.md has the schema).
 ///

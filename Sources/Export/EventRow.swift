@@ -1,6 +1,6 @@
 package import Analysis
 package import Primitives
-package import Reports
+package import Outputs
 
 /// An event for export, with its time and its location in the logs.
 package struct EventRow: Sendable {

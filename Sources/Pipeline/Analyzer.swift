@@ -1,7 +1,7 @@
 import Analysis
 import Detectors
 import Primitives
-import Reports
+import Outputs
 
 /// Merges events into one timeline and feeds them to the cluster state and the rules.
 ///

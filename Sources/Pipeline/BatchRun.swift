@@ -1,7 +1,7 @@
 package import Analysis
 import Input
 package import Primitives
-package import Reports
+package import Outputs
 
 /// Analyses a fixed set of logs from start to end and builds the report.
 package struct BatchRun {
@@ -197,7 +197,7 @@ package struct BatchRun {
   ///
   ///     this thread:   extract ─ … ─ extract ─┬─ deliver events ───────────┐ extract …
   ///     a worker:      add ─ prepare ─ read ──┴ read ─ read ─ read ─ read ─┴ add …
-  package mutating func run(progress: (Progress) -> Bool = { _ in true }) -> Report {
+  package mutating func run(progress: (Progress) -> Bool = { _ in true }) -> Facts {
     let ahead = ReadAhead(
       sources, order: analyzer.timeline.readingOrder, threads: plan.threads - 1)
     let handoff = TimelineHandoff()
@@ -319,7 +319,7 @@ package struct BatchRun {
   /// Returns the log lines and operations about the traced subject in time order, and its visibility on each node.
   ///
   /// Falls back to substring matches if no name matches exactly. Both lists are empty if nothing is traced.
-  package func traced(_ report: Report) -> (rows: [Report.TraceRow], timelines: [Report.Timeline]) {
+  package func traced(_ report: Facts) -> (rows: [TraceRow], timelines: [Facts.Timeline]) {
     for (traceIndex, trace) in analyzer.traces.enumerated() {
       let rows = rows(of: trace, report)
       guard !rows.isEmpty else { continue }
@@ -328,7 +328,7 @@ package struct BatchRun {
     return ([], [])
   }
 
-  private func rows(of trace: TraceEventCollector, _ report: Report) -> [Report.TraceRow] {
+  private func rows(of trace: TraceEventCollector, _ report: Facts) -> [TraceRow] {
     let texts = texts()
     let written = BatchRun.merged(
       trace.rows(nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts),
@@ -344,9 +344,9 @@ package struct BatchRun {
 
   /// Merges two sorted lists of `trace` output lines by time; a line without a time stays after its predecessor.
   private static func merged(
-    _ rows: [Report.TraceRow], _ others: [Report.TraceRow]
-  ) -> [Report.TraceRow] {
-    var all: [Report.TraceRow] = []
+    _ rows: [TraceRow], _ others: [TraceRow]
+  ) -> [TraceRow] {
+    var all: [TraceRow] = []
     var remaining = others[...]
     for row in rows {
       while let next = remaining.first, let at = row.at, at > next.at ?? Int64.min {
@@ -362,10 +362,10 @@ package struct BatchRun {
   /// Lines whose `file:line` is in the given set are skipped.
   private func searchedRows(
     _ subject: TraceSubject, excluding listed: Set<InputText>
-  ) -> [Report.TraceRow] {
+  ) -> [TraceRow] {
     var search = TraceSearch(subject: subject, window: plan.window, listedLocations: listed)
     for source in sources {
-      var row = Report.TraceRow()
+      var row = TraceRow()
       row.node = InputText(nodeNames[Int(source.run.node.rawValue)])
       row.log = InputText(source.run.kind.name)
       search.scan(
@@ -385,7 +385,7 @@ package struct BatchRun {
     return texts
   }
 
-  func report() -> Report {
+  func report() -> Facts {
     let transcripts = discovery.transcripts
     var options = plan
     let stored = discovery.podFiles.map { (file: $0, history: PodHistory(file: $0)) }
@@ -395,10 +395,10 @@ package struct BatchRun {
     // Instance lists can change which rows a query selects.
     let hasLists = !transcripts.isEmpty || !registries.isEmpty
     if hasLists { options.status = (plan.status ?? StatusQuery()).widened }
-    let facts = ReportFacts(
+    let facts = FactsCollector(
       plan: options, nodeNames: nodeNames, patterns: patterns,
       sources: sources.map {
-        ReportFacts.Source(
+        FactsCollector.Source(
           $0.run, files: $0.stream.files, role: analyzer.clusterState.role(of: $0.run.node))
       },
       errors: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,

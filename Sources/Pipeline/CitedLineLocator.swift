@@ -1,10 +1,10 @@
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Searches for a report's cited lines and tracks which have been found.
 struct CitedLineLocator {
-  let evidence: [Report.Evidence]
+  let evidence: [Facts.Evidence]
   let streams: [DiscoveredStream]
   private(set) var found: [Int: (file: String, line: Int, isMoved: Bool)] = [:]
   /// The cited files that still exist, keyed by their names in the report.
@@ -17,7 +17,7 @@ struct CitedLineLocator {
     evidence.indices.filter { found[$0] == nil && isCheckable(evidence[$0]) }
   }
 
-  private func isCheckable(_ one: Report.Evidence) -> Bool {
+  private func isCheckable(_ one: Facts.Evidence) -> Bool {
     !one.sha256.isEmpty && !VerificationRun.isStream(one.file.unredacted)
   }
 
@@ -87,7 +87,7 @@ struct CitedLineLocator {
   }
 
   /// Classifies a line that was not found: gone if its file is missing or now starts later, otherwise changed.
-  private func lostState(_ one: Report.Evidence) -> EvidenceVerification.LineStatus {
+  private func lostState(_ one: Facts.Evidence) -> EvidenceVerification.LineStatus {
     guard let file = present[one.file.unredacted] else { return .gone }
     guard let first = file.firstTimestamp, let written = CitedLineLocator.timestamp(one.written)
     else {

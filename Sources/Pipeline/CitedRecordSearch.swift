@@ -1,12 +1,12 @@
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Scans files for cited records, identifying them by timestamp and hash.
 struct CitedRecordSearch {
   /// Indices into `evidence` of the records to find, keyed by the fingerprint of their first line.
   private var wanted: [UInt64: [Int]] = [:]
-  private let evidence: [Report.Evidence]
+  private let evidence: [Facts.Evidence]
   private(set) var found: [Int: (file: String, line: Int, isMoved: Bool)] = [:]
   /// The number of records that have not been found at their cited place.
   private(set) var missing: Int
@@ -15,7 +15,7 @@ struct CitedRecordSearch {
   static let longest = 64 * 1024
   private static let readSize = 1 << 20
 
-  init(_ places: [Int], of evidence: [Report.Evidence]) {
+  init(_ places: [Int], of evidence: [Facts.Evidence]) {
     self.evidence = evidence
     missing = places.count
     for index in places {

@@ -3,7 +3,7 @@ import Detectors
 import Explaining
 package import Input
 package import Primitives
-package import Reports
+package import Outputs
 
 /// The settings of a run, derived from the command-line options before any log is read.
 package struct RunOptions: Sendable {
@@ -69,9 +69,9 @@ package struct RunOptions: Sendable {
   /// The command-line arguments that reproduce the result: the sources and the options that affect it.
   package var typed: [String] = []
   /// The locations of the sources, so that they can be reopened from another directory.
-  package var sourceLocations: [Report.Source] = []
+  package var sourceLocations: [Facts.Source] = []
   /// Options that leave something out of the report, as typed.
-  package var filters: [Report.Filter] = []
+  package var filters: [Facts.Filter] = []
   /// SHA-256 of the pattern files in use, hex.
   package var patternsHash = ""
   package var version = ""

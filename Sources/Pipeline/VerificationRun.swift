@@ -1,7 +1,7 @@
 package import Analysis
 import Input
 import Primitives
-package import Reports
+package import Outputs
 
 /// Checks the lines that a report cites against the log files, even if those were moved or rotated.
 package struct VerificationRun {
@@ -18,7 +18,7 @@ package struct VerificationRun {
   ///
   /// Files are searched for in `root` if it is given, otherwise at their original locations and then in `directories`.
   /// - Complexity: O(files found), plus O(bytes) of the logs that were rotated
-  package func verify(_ report: Report, root: String?, directories: [String])
+  package func verify(_ report: Facts, root: String?, directories: [String])
     -> EvidenceVerification
   {
     let evidence = report.evidence.all

@@ -3,7 +3,7 @@ import Explaining
 import Export
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// The entry point: parses the arguments, runs one subcommand and exits with its status.
 @main
@@ -134,14 +134,14 @@ protocol AnalysisEngine {
     -> AddressMask
 
   func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
-    -> Report
+    -> Facts
   /// Reads the existing logs and follows them until `session` requests a stop or the sources become idle.
-  func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report?
+  func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Facts?
   /// Follows the logs until their report meets a condition or the time is up, and returns that report.
   func wait(
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
-    until isMet: (Report) -> Bool, onWait: (Report) -> Void
-  ) throws(UsageError) -> Report
+    until isMet: (Facts) -> Bool, onWait: (Facts) -> Void
+  ) throws(UsageError) -> Facts
   /// Follows the logs and shows their status on the terminal until the user quits.
   func watch(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
   /// Reads the logs once and collects the lines about `options.subject`.
@@ -157,11 +157,11 @@ protocol AnalysisEngine {
   /// inputs.
   func explain(
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: (Explanation) -> Bool
-  ) throws(UsageError) -> [Report.InputProblem]
+  ) throws(UsageError) -> [Facts.InputProblem]
 
   /// Rereads the lines that a report cites; without `--root`, also searches `directories` for the logs.
   func verify(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment,
     in directories: [String]
   ) throws(UsageError) -> EvidenceVerification
 
@@ -182,17 +182,17 @@ protocol AnalysisEngine {
 /// The result of `trace`: the log lines and timelines about one subject.
 struct TraceResult {
   /// The log records and inferred facts about the subject, sorted by time, node and log.
-  var rows: [Report.TraceRow]
-  var timelines: [Report.Timeline] = []
+  var rows: [TraceRow]
+  var timelines: [Facts.Timeline] = []
   /// The full report, whose input problems and coverage determine the exit status.
-  var report: Report
+  var report: Facts
   /// Names that the user may have meant, if there are no rows.
   var similarNames: [InputText] = []
 }
 
 struct EventExportResult {
   /// The full report, whose input problems and coverage determine the exit status.
-  var report: Report
+  var report: Facts
   var routine: (beats: Int, reads: Int, requests: Int) = (0, 0, 0)
   var patterns: [(id: String, says: Bilingual)] = []
 }
@@ -228,7 +228,7 @@ struct FollowSession {
   /// Prints a message for people and sends it to the chats; returns false like `reportChange`.
   var announce: (FollowMessage) -> Bool = { _ in true }
   /// Rewrites the `-o` files with the current report.
-  var publish: (Report) -> Void
+  var publish: (Facts) -> Void
   /// Whether the run should stop, because a signal arrived or stdout was closed.
   ///
   /// Call this at least once a second.
@@ -236,13 +236,13 @@ struct FollowSession {
   /// Returns true once for each request to reload the patterns.
   var shouldReload: () -> Bool = { false }
   /// Receives a report before its changes are printed, for its time zone and summaries, and nil afterwards.
-  var setReport: (Report?) -> Void = { _ in }
+  var setReport: (Facts?) -> Void = { _ in }
   /// Alerts the receivers that a connection is lost or, if the finding is healed, back.
-  var alertConnection: (Report.Finding) -> Void = { _ in }
+  var alertConnection: (Facts.Finding) -> Void = { _ in }
   var dates: DateLines?
   /// Sends alerts; nil without `--alert`.
   var alarm: FollowAlerts?
   /// The known issues, which reports list separately and other outputs suppress.
-  var known: [Report.KnownIssue] = []
+  var known: [Facts.KnownIssue] = []
   var processEnvironment: ProcessEnvironment
 }

@@ -6,7 +6,7 @@ import Export
 import Input
 import Pipeline
 import Primitives
-import Reports
+import Outputs
 
 /// The production engine, which builds a `RunOptions` from the options and runs the pipeline.
 ///
@@ -33,7 +33,7 @@ class PipelineEngine: AnalysisEngine {
   }
 
   func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
-    -> Report
+    -> Facts
   {
     let patterns = try loadValidated(options, processEnvironment)
     var plan = try plan(options, processEnvironment, patterns)
@@ -67,7 +67,7 @@ class PipelineEngine: AnalysisEngine {
   private func readAll(
     _ run: inout BatchRun, _ options: Options, _ processEnvironment: ProcessEnvironment,
     while goesOn: () -> Bool = { true }
-  ) -> Report {
+  ) -> Facts {
     IneffectiveOptionWarnings.warn(options, nodes: run.nodeNames, processEnvironment)
     let progress = ProgressLine(options, processEnvironment)
     let report = run.run { reached in
@@ -78,7 +78,7 @@ class PipelineEngine: AnalysisEngine {
     return report
   }
 
-  func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report? {
+  func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Facts? {
     let patterns = try loadValidated(options, session.processEnvironment)
     let plan = try plan(options, session.processEnvironment, patterns)
     if options.mirrors != nil, session.shouldStop() { return nil }
@@ -130,8 +130,8 @@ class PipelineEngine: AnalysisEngine {
 
   func wait(
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
-    until isMet: (Report) -> Bool, onWait: (Report) -> Void
-  ) throws(UsageError) -> Report {
+    until isMet: (Facts) -> Bool, onWait: (Facts) -> Void
+  ) throws(UsageError) -> Facts {
     let deadline = MonotonicClock.milliseconds + timeoutMs
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
@@ -190,12 +190,12 @@ class PipelineEngine: AnalysisEngine {
 
   func explain(
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: (Explanation) -> Bool
-  ) throws(UsageError) -> [Report.InputProblem] {
+  ) throws(UsageError) -> [Facts.InputProblem] {
     let patterns = try loadValidated(options, processEnvironment, detail: .explaining)
     let run = ExplainRun(
       patterns.plan, log: options.log, layouts: try LayoutLoader.load(options, processEnvironment),
       spool: processEnvironment.spoolLocation)
-    var problems: [Report.InputProblem] = []
+    var problems: [Facts.InputProblem] = []
     var goesOn = true
     func emit(_ made: Explanation) -> Bool {
       if goesOn { goesOn = body(made) }
@@ -218,14 +218,14 @@ class PipelineEngine: AnalysisEngine {
           _ = emit(made)
         }
       } catch {
-        problems.append(Report.InputProblem(InputText(error.source), error.words))
+        problems.append(Facts.InputProblem(InputText(error.source), error.words))
       }
     }
     return problems
   }
 
   func verify(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment,
     in directories: [String]
   ) throws(UsageError) -> EvidenceVerification {
     let patterns = try load(options)
@@ -324,7 +324,7 @@ class PipelineEngine: AnalysisEngine {
       return argument
     }
     plan.sourceLocations = options.sources.map {
-      Report.Source(
+      Facts.Source(
         node: $0.node.map { InputText($0) },
         location: InputText(processEnvironment.absolutePath($0.location)))
     }

@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @testable import Alerts

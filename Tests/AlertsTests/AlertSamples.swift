@@ -2,13 +2,13 @@ import Detectors
 import Primitives
 
 @testable import Alerts
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 /// Sample changes and receivers for tests.
 enum AlertSamples {
   static func change(
-    _ id: Int, _ kind: FindingChange = .new, _ severity: Report.Severity = .warning,
+    _ id: Int, _ kind: FindingChange = .new, _ severity: Severity = .warning,
     rule: String = "sync-delay", title: String = "node3 came late", isOver: Bool? = false
   ) -> AlertChange {
     var change = AlertChange()

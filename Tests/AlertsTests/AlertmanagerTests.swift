@@ -2,7 +2,7 @@ import Detectors
 import Testing
 
 @testable import Alerts
-@testable import Reports
+@testable import Outputs
 
 @Suite("Alerts are resent to Alertmanager while they are active")
 struct AlertmanagerTests {

@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Alerts
-@testable import Reports
+@testable import Outputs
 
 @Suite("Chats get incidents and the all-clear")
 struct AllClearTests {

@@ -5,7 +5,7 @@ import Primitives
 import Testing
 
 @testable import Alerts
-@testable import Reports
+@testable import Outputs
 
 @Suite("Alert messages summarise changes and escape log text")
 struct MessageTests {

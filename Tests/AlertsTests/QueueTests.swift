@@ -4,8 +4,8 @@ import Primitives
 import Testing
 
 @testable import Alerts
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("Alert queues are rate-limited, bounded and persistent")
 struct QueueTests {

@@ -4,7 +4,7 @@ import Primitives
 import Testing
 
 @testable import Alerts
-@testable import Reports
+@testable import Outputs
 
 @Suite("Receiver configuration files and delivery processes")
 struct ReceiverTests {

@@ -1,5 +1,5 @@
 import Analysis
-import Reports
+import Outputs
 import Testing
 
 @testable import Export

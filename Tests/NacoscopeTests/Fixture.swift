@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 
 @testable import Pipeline
 
@@ -25,7 +25,7 @@ struct Fixture: Sendable, Equatable, CustomStringConvertible {
   /// The nodes' directories.
   var nodes: [String] { Self.names(in: directory).filter { $0.hasPrefix("node") } }
   /// The report on the whole fixture.
-  var report: Report {
+  var report: Facts {
     FixtureReports.report(name) {
       precondition(Self.all.contains { $0.name == name }, "no fixture \(name)")
       return Analysis().report([directory])
@@ -33,7 +33,7 @@ struct Fixture: Sendable, Equatable, CustomStringConvertible {
   }
 
   /// The findings of one rule.
-  func findings(_ rule: String) -> [Report.Finding] { report.findings.filter { $0.rule == rule } }
+  func findings(_ rule: String) -> [Facts.Finding] { report.findings.filter { $0.rule == rule } }
 
   /// Passes `body` a temporary copy of the fixture that it may modify.
   func withCopy<T>(_ body: (URL) throws -> T) throws -> T {
@@ -62,7 +62,7 @@ struct Fixture: Sendable, Equatable, CustomStringConvertible {
 
 extension JSONReport {
   /// The report as text.
-  static func render(_ report: Report, _ options: RenderOptions = RenderOptions()) -> String {
+  static func render(_ report: Facts, _ options: RenderOptions = RenderOptions()) -> String {
     String(decoding: bytes(report, options), as: UTF8.self)
   }
 }

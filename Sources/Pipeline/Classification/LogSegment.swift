@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Where a record begins in the files of its stream.
 struct LinePosition: Comparable {
@@ -308,7 +308,7 @@ extension NodeConfiguration {
 }
 
 /// Reports clock changes.
-extension ReportFacts {
+extension FactsCollector {
   /// Returns a node's clock changes, each with its time on the reference clock.
   private func settings(of node: NodeID) -> [(setting: ClockChange, at: Instant)] {
     let timeline = analyzer.timeline
@@ -350,7 +350,7 @@ extension ReportFacts {
 
   /// Restores the time zones that the node really used, since its logs were read as if daylight saving time had not
   /// ended.
-  func withWinterTime(_ zones: [Report.Zone], of node: NodeID) -> [Report.Zone] {
+  func withWinterTime(_ zones: [Facts.Zone], of node: NodeID) -> [Facts.Zone] {
     var zones = zones
     for (setting, at) in settings(of: node) where setting.endsSummerTime {
       guard let last = zones.lastIndex(where: { $0.from ?? .min < at.milliseconds }) else {

@@ -2,19 +2,19 @@ import Input
 import Analysis
 import Detectors
 import Primitives
-import Reports
+import Outputs
 
 /// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.
 struct RejectedInput {
   /// One problem for each rejected file, or for each node whose logs are mixed.
-  private(set) var problems: [Report.InputProblem] = []
+  private(set) var problems: [Facts.InputProblem] = []
   private var mixedNodes: Set<NodeID> = []
   private var unreadSources: Set<SourceID> = []
 
   /// Collects the sources whose timestamps were mostly unread or whose lines come from several nodes.
   ///
   /// A short paste may quote several nodes on purpose, so it does not count as mixed.
-  init(_ sources: [ReportFacts.Source], isExcerpt: Bool) {
+  init(_ sources: [FactsCollector.Source], isExcerpt: Bool) {
     for source in sources where source.isLog {
       let (run, file) = (source.run, InputText(source.files.first?.shown ?? ""))
       let notice: WordingNotice
@@ -33,7 +33,7 @@ struct RejectedInput {
         continue
       }
       guard !problems.contains(where: { $0.source == file }) else { continue }
-      var problem = Report.InputProblem(file, notice)
+      var problem = Facts.InputProblem(file, notice)
       problem.isRejection = true
       problems.append(problem)
     }

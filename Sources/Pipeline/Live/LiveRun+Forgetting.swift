@@ -1,6 +1,6 @@
 import Detectors
 import Primitives
-package import Reports
+package import Outputs
 
 /// How far a live run has forgotten, and what it has kept of that time; it outlasts a restart of the analysis.
 struct ForgetSchedule {
@@ -34,7 +34,7 @@ extension LiveRun {
   /// Allows the run to finish what `report` has shown, once that has been over for `plan.finalAfterMs`.
   ///
   /// Nothing is dropped in the first hour, so that a run over finished logs ends with the report of `analyze`.
-  package mutating func markReported(_ report: Report) {
+  package mutating func markReported(_ report: Facts) {
     guard let first = analyzer.firstAt, let last = analyzer.lastAt, gapStart == nil else { return }
     let end = last.milliseconds
     schedule.start = schedule.start ?? end
@@ -86,12 +86,12 @@ extension LiveRun {
   }
 
   /// Removes the losses of input that are older than the report, since they would prevent an all-clear for ever.
-  func removeOldLosses(from report: inout Report) {
+  func removeOldLosses(from report: inout Facts) {
     guard report.isRolling, let begin = report.span.from else { return }
     report.inputProblems.removeAll { schedule.losses[$0.key] ?? begin < begin }
   }
 }
 
-extension Report.InputProblem {
+extension Facts.InputProblem {
   fileprivate var key: [Message] { [source.message, message] }
 }

@@ -1,6 +1,6 @@
 import Input
 import Primitives
-import Reports
+import Outputs
 
 // Remote sources, which are read from local copies that can fall behind.
 extension LiveRun {
@@ -50,7 +50,7 @@ extension LiveRun {
   }
 
   /// Replaces the paths of the copies with the addresses of their sources.
-  func hideMirrorPaths(in report: inout Report) {
+  func hideMirrorPaths(in report: inout Facts) {
     for source in plan.sources {
       guard let directory = source.mirror else { continue }
       func shown(_ text: String) -> String {

@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 package import Input
 import Primitives
-package import Reports
+package import Outputs
 
 // Tracks the sources and decides which of them to read.
 extension LiveRun {
@@ -146,7 +146,7 @@ extension LiveRun {
 // Intermediate and final results.
 extension LiveRun {
   /// Reads the remaining input, finishes the analysis and returns the final report.
-  package mutating func finish(now: Int64) -> Report {
+  package mutating func finish(now: Int64) -> Facts {
     if !isOver { plan.streams.poll(now: now, wall: lastPoll.wall) }
     repeat {
       _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
@@ -198,7 +198,7 @@ extension LiveRun {
 
   /// Builds a report of what is open or recent; `finishedResults` has the older results.
   /// - Complexity: O(operations and findings that are not final)
-  package func report(isLast: Bool = false, reusing snapshot: FindingsSnapshot? = nil) -> Report {
+  package func report(isLast: Bool = false, reusing snapshot: FindingsSnapshot? = nil) -> Facts {
     let readBack = follow.readBack
     var leftOut: [SkippedFile] = []
     for source in sources where source.isLeftOut {
@@ -207,11 +207,11 @@ extension LiveRun {
       leftOut += readBack.files(of: source.run.id).filter { $0.size > 0 }
         .map { SkippedFile(node: source.node, file: $0, reason: reason) }
     }
-    let facts = ReportFacts(
+    let facts = FactsCollector(
       plan: plan, nodeNames: nodeNames, patterns: patterns,
       sources: sources.filter { !$0.isLeftOut }
         .map {
-          ReportFacts.Source(
+          FactsCollector.Source(
             $0.run, numberedFiles: readBack.numberedFiles(of: $0.run.id),
             role: analyzer.clusterState.role(of: $0.run.node))
         },

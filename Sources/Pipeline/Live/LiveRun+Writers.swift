@@ -1,7 +1,7 @@
 import Analysis
 import Input
 import Primitives
-import Reports
+import Outputs
 
 // Assigns the followed logs to servers and applications. The servers are fixed when a run begins; applications are
 // added as their logs appear.

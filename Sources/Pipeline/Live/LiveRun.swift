@@ -1,7 +1,7 @@
 package import Analysis
 package import Input
 import Primitives
-package import Reports
+package import Outputs
 
 /// Analyses growing logs.
 ///
@@ -50,7 +50,7 @@ package struct LiveRun: ~Copyable {
   /// The report that covers only the records before the time in `checkpoint`.
   ///
   /// It is set when the analysis reaches that time, or at the latest when new data arrives after the initial content.
-  package var checkpointReport: Report?
+  package var checkpointReport: Facts?
   private(set) var lastPoll = PollTime(now: 0)
   var lateness = AdaptiveWait()
   /// The time (UTC, ms) that the analysis had reached before it began to wait for a slow clock.

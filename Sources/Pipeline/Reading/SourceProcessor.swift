@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 package import Input
 package import Primitives
-import Reports
+import Outputs
 import Synchronization
 
 /// The second stage of processing a source, which turns scanned records into events.

@@ -1,8 +1,7 @@
 import Analysis
 import Explaining
-import Messages
 import Primitives
-import Reports
+import Outputs
 
 /// Reads a few heartbeat or sync lines as series, because their meaning lies in their times and their repetition.
 struct ExcerptTraffic {

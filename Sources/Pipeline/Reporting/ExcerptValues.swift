@@ -1,7 +1,7 @@
 import Analysis
 import Explaining
 import Primitives
-import Reports
+import Outputs
 
 /// The services, clients, members and list sizes in a few lines, so that the answer says more than their patterns do.
 ///
@@ -48,7 +48,7 @@ struct ExcerptValues {
   }
 
   /// Appends the values to the meanings of the report.
-  func add(to report: inout Report) {
+  func add(to report: inout Facts) {
     (report.showsChange, report.readings) = (showsChange, traffic.readings)
     for (index, meaning) in report.meanings.enumerated() {
       func names(_ field: String) -> String? {

@@ -2,7 +2,7 @@ import Detectors
 import Analysis
 import Input
 import Primitives
-package import Reports
+package import Outputs
 
 extension PodHistory {
   /// Finds the main error in each console, unless `plan` already has it.
@@ -20,7 +20,7 @@ extension PodHistory {
   private static func mainError(
     of outage: PodOutage, _ plan: RunOptions, _ patterns: ExtractionPlan
   )
-    -> Report.Finding?
+    -> Facts.Finding?
   {
     guard let file = try? TemporaryFile(in: plan.input.directories),
       (try? file.write(Array(outage.console.utf8))) != nil

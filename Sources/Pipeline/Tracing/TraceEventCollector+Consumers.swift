@@ -1,13 +1,13 @@
 import Primitives
 import Detectors
 import Analysis
-import Reports
+import Outputs
 
 extension TraceEventCollector {
   /// Returns rows for the failed calls that concern the subject although their records do not name it.
   ///
   /// Feign's errors name only the service, and a gateway's only the address.
-  func callRows(_ analyzer: Analyzer, texts: some EvidenceLoader) -> [Report.TraceRow] {
+  func callRows(_ analyzer: Analyzer, texts: some EvidenceLoader) -> [TraceRow] {
     guard subject.moment == nil else { return [] }
     let names = analyzer.clusterState.names
     let listed = Set(events.map(\.evidence))
@@ -23,7 +23,7 @@ extension TraceEventCollector {
     }
     let kept = found.sorted { $0.line.at < $1.line.at }.prefix(Self.maxRows)
     let rows = zip(kept, texts.texts(kept.map(\.line.ref))).map { call, record in
-      var row = Report.TraceRow(call.line, record, nodeNames: analyzer.nodeNames, texts: texts)
+      var row = TraceRow(call.line, record, nodeNames: analyzer.nodeNames, texts: texts)
       (row.says, row.mark) = (call.says, .trouble)
       return row
     }

@@ -1,6 +1,6 @@
 import Analysis
 import Primitives
-import Reports
+import Outputs
 
 /// Collects the events about one traced subject during a run.
 struct TraceEventCollector: Sendable {
@@ -33,15 +33,14 @@ struct TraceEventCollector: Sendable {
   }
 
   /// Returns one line of `trace` output per event, quoting the event's record.
-  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [Report
-    .TraceRow]
+  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [TraceRow]
   {
     // A failed call is also a logged error.
     let calls = Set(events.filter { $0.kind == .callFailed }.map(\.evidence))
     let events = events.filter { $0.kind == .callFailed || !calls.contains($0.evidence) }
     let bytes = texts.texts(events.map(\.evidence))
     let rows = zip(events, bytes).map { event, record in
-      var row = Report.TraceRow(Citation(event), record, nodeNames: nodeNames, texts: texts)
+      var row = TraceRow(Citation(event), record, nodeNames: nodeNames, texts: texts)
       row.says = ConsumerTraceText.of(event, names) ?? row.says
       row.mark = TraceEventCollector.mark(event)
       return row
@@ -52,7 +51,7 @@ struct TraceEventCollector: Sendable {
   /// Returns `trace` output lines for operations that concern the traced subject but whose log lines do not name it.
   ///
   /// This happens for console requests, whose bodies are not logged.
-  func operationRows(_ report: Report, beside rows: [Report.TraceRow]) -> [Report.TraceRow] {
+  func operationRows(_ report: Facts, beside rows: [TraceRow]) -> [TraceRow] {
     let listed = Set(rows.compactMap(\.evidence))
     let operations = report.operations.filter { subject.matches($0) }
     let cited = report.evidence.read(operations.flatMap(\.evidence))
@@ -64,7 +63,7 @@ struct TraceEventCollector: Sendable {
         let opener = lines.first(where: { $0.node == operation.requestedAt?.node }) ?? lines.first,
         !listed.contains("\(opener.file):\(opener.line)")
       else { return nil }
-      var row = Report.TraceRow()
+      var row = TraceRow()
       row.at = operation.began ?? opener.at
       row.node = opener.node
       row.written = InputText(opener.written)
@@ -75,7 +74,7 @@ struct TraceEventCollector: Sendable {
     }
   }
 
-  private static func mark(_ event: Event) -> Report.TraceRow.RowMarker {
+  private static func mark(_ event: Event) -> TraceRow.RowMarker {
     switch event.kind {
     case .register, .deregister, .update: event.status >= 400 ? .trouble : .operation
     case .clientChange, .datumAdded, .datumEnabled, .listed: .shown

@@ -1,7 +1,7 @@
 import Analysis
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Searches all records for lines about the traced subject that produced no event: routine lines and unmatched ones.
 ///
@@ -9,7 +9,7 @@ import Reports
 struct TraceSearch {
   let subject: TraceSubject
   let window: TimeWindow
-  private(set) var rows: [Report.TraceRow] = []
+  private(set) var rows: [TraceRow] = []
   /// The number of `trace` output lines dropped because of `TraceEventCollector.maxRows`.
   private(set) var dropped = 0
 
@@ -35,7 +35,7 @@ struct TraceSearch {
   /// its steps.
   /// - Complexity: O(bytes)
   mutating func scan(
-    _ stream: DiscoveredStream, _ template: Report.TraceRow, zoneMinutes: Int16, ahead: Int64,
+    _ stream: DiscoveredStream, _ template: TraceRow, zoneMinutes: Int16, ahead: Int64,
     clock: ClockChangeCorrector
   ) {
     guard !stream.files.contains(where: \.isStandardInput) else { return }
@@ -101,7 +101,7 @@ struct TraceSearch {
 
   /// Returns the `trace` output lines sorted by time and node, up to the limit, followed by a count of any omitted
   /// ones.
-  func sorted() -> [Report.TraceRow] {
+  func sorted() -> [TraceRow] {
     let all = rows.sorted { ($0.at ?? .min, $0.node) < ($1.at ?? .min, $1.node) }
     var kept = Array(all.prefix(TraceEventCollector.maxRows))
     let missing = dropped + all.count - kept.count
@@ -110,7 +110,7 @@ struct TraceSearch {
   }
 }
 
-extension Report.TraceRow {
+extension TraceRow {
   /// Creates a row that quotes a record; `record` is nil if it can no longer be read.
   init(_ line: Citation, _ record: [UInt8]?, nodeNames: [String], texts: some EvidenceLoader) {
     self.init()
@@ -122,8 +122,8 @@ extension Report.TraceRow {
   }
 
   /// Returns a row that says how many rows were omitted.
-  static func more(_ count: Int) -> Report.TraceRow {
-    var row = Report.TraceRow()
+  static func more(_ count: Int) -> TraceRow {
+    var row = TraceRow()
     row.says = WordingTrace.more(count: count).message
     return row
   }
@@ -140,7 +140,7 @@ extension Report.TraceRow {
       line.dropFirst(10).first == "T"
       ? line.drop { $0 != " " }.drop { $0 == " " } : line.dropFirst(24)
     let message = String(isDated ? rest : line)
-    written = InputText(Report.Evidence.timestamp(String(line)))
+    written = InputText(Facts.Evidence.timestamp(String(line)))
     says = Message(message)
     return message
   }

@@ -1,6 +1,6 @@
 import Analysis
 import Primitives
-import Reports
+import Outputs
 
 /// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group, a client id or an application.
 package struct TraceSubject: Sendable {
@@ -65,7 +65,7 @@ package struct TraceSubject: Sendable {
   }
 
   /// Whether an operation concerns the subject; always false if the subject is a time.
-  func matches(_ operation: Report.Operation) -> Bool {
+  func matches(_ operation: Facts.Operation) -> Bool {
     guard moment == nil else { return false }
     let (subject, text) = (operation.subject, InputText(text))
     let names = [

@@ -1,7 +1,7 @@
 import Analysis
 import Detectors
 import Primitives
-import Reports
+import Outputs
 
 /// Parses the answers to each `APIQuestion`.
 ///

@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 import Synchronization
 
 /// The login of a run.

@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 import Analysis
 import Arguments
 

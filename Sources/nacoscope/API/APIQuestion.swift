@@ -1,5 +1,5 @@
 import Analysis
-import Reports
+import Outputs
 
 /// The generation of the HTTP API of Nacos.
 enum APIVersion {

@@ -1,6 +1,6 @@
 import Pipeline
 import Primitives
-import Reports
+import Outputs
 
 /// Merges the answers of the members into the reports of a run.
 struct AnswerMerge {
@@ -20,7 +20,7 @@ struct AnswerMerge {
     (plan.status, plan.asksNodes) = (query?.widened, true)
   }
 
-  func applied(to logged: Report) -> Report {
+  func applied(to logged: Facts) -> Facts {
     var report = logged
     report.merge(monitor.registry, withFindings: withFindings)
     report.context = report.context ?? monitor.context.map { InputText($0) }

@@ -1,7 +1,7 @@
 import Detectors
 import Analysis
 import Primitives
-import Reports
+import Outputs
 
 /// Reads the registry of every member in parallel, one read at a time; nothing blocks.
 ///

@@ -1,6 +1,6 @@
 import Detectors
 import Primitives
-import Reports
+import Outputs
 
 /// Finds the members of a cluster at the start of each full read; nothing blocks.
 ///

@@ -1,7 +1,7 @@
 import Analysis
 import Arguments
 import Input
-import Reports
+import Outputs
 
 /// A source `nacos://HOST[:PORT][/CONTEXT]`, `nacos+https://…` or `nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT]`.
 struct NacosAddress: Sendable {

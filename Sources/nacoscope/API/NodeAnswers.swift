@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 
 /// The parsed answers of one `NodeReader`; a field is nil if its request was not sent or failed.
 struct NodeAnswers {

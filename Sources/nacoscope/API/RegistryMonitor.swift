@@ -1,6 +1,6 @@
 import Primitives
 import Analysis
-import Reports
+import Outputs
 
 // `nacos://` is the only source that calls the API. `RegistryMonitor` schedules the reads. `MemberSearch` takes the
 // union of all member lists, and `ClusterReader` runs a `NodeReader` for each member, which asks through `curl`

@@ -2,7 +2,7 @@ import Detectors
 import Primitives
 import Arguments
 import Glibc
-import Reports
+import Outputs
 
 /// `nacoscope [analyze] SOURCE…`: read everything, write the report.
 enum AnalyzeCommand {
@@ -55,14 +55,14 @@ enum AnalyzeCommand {
 
   /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped and each error's disposition.
   static func printInputProblems(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment
   ) {
     guard options.verbosity != .quiet else { return }
     for problem in report.inputProblems { processEnvironment.printMessage(problem) }
     if options.verbosity == .verbose { printLogDetails(report, processEnvironment) }
   }
 
-  private static func printLogDetails(_ report: Report, _ processEnvironment: ProcessEnvironment) {
+  private static func printLogDetails(_ report: Facts, _ processEnvironment: ProcessEnvironment) {
     let redactor = processEnvironment.redactor
     for node in report.nodes {
       for log in node.logs {

@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Detectors
 import Primitives
-import Reports
+import Outputs
 
 /// `nacoscope patterns|rules list|show`: prints a table of all entries, or one entry in full.
 struct CatalogCommand {
@@ -177,7 +177,7 @@ enum RuleCatalogEntries {
 
   private static func severities(_ rule: Rule) -> Bilingual {
     let names = rule.descriptor.severities.map(\.rawValue)
-    let words = names.compactMap(Report.Severity.init).map { Redactor.verbatim.both($0.message).zh }
+    let words = names.compactMap(Severity.init).map { Redactor.verbatim.both($0.message).zh }
     return Bilingual(names.joined(separator: ", "), words.joined(separator: "、"))
   }
 

@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// `nacoscope collect SOURCE… -o FILE.tar.gz`: keeps the logs in one archive, with a manifest.
 enum CollectCommand {

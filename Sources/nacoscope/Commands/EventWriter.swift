@@ -1,7 +1,7 @@
 import Export
 import Glibc
 import Primitives
-import Reports
+import Outputs
 
 /// Streams events to stdout, or to a file that appears only once it is complete.
 final class EventWriter {

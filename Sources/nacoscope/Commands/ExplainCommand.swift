@@ -1,6 +1,6 @@
 import Explaining
 import Input
-import Reports
+import Outputs
 import Primitives
 import Arguments
 

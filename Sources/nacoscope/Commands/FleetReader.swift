@@ -1,7 +1,7 @@
 import Glibc
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Reads the reports of many clusters, holding only one in memory at a time.
 struct FleetReader {
@@ -14,7 +14,7 @@ struct FleetReader {
   /// Lists the files of an archive.
   let unpack: (Path) -> SourceDiscovery?
   /// Analyses the logs at the given paths.
-  let analyze: ([String]) -> Report?
+  let analyze: ([String]) -> Facts?
 
   /// Reads a report file, `-` (stdin) or a directory or archive of reports.
   ///
@@ -34,7 +34,7 @@ struct FleetReader {
     // Analyse each cluster separately, so that its report does not mention the others.
     let clusters = first.clusters.map { $0.map(\.unredacted) }
     for paths in clusters.isEmpty ? [[path.text]] : clusters {
-      if !clusters.isEmpty { first = analyze(paths) ?? Report() }
+      if !clusters.isEmpty { first = analyze(paths) ?? Facts() }
       let name =
         paths.count == 1 && shown(paths[0]) == paths[0]
         ? first.commonDirectoryName : Path(shown(paths[0])).lastComponent.text
@@ -167,7 +167,7 @@ struct FleetReader {
   }
 }
 
-extension Report {
+extension Facts {
   /// The last path component that all sources share, which is often the name of the cluster.
   fileprivate var commonDirectoryName: String? {
     let paths = sources.map { $0.location.unredacted.split(separator: "/") }

@@ -1,7 +1,7 @@
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 import Synchronization
 
 /// `nacoscope mcp DIR…`: an MCP server on stdin and stdout that reads only the given directories and addresses.

@@ -3,7 +3,7 @@ import Arguments
 import Glibc
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// `nacoscope verify REPORT`: checks that the log lines cited in a report are unchanged.
 enum VerifyCommand {
@@ -51,7 +51,7 @@ enum ReportFile {
   /// Reads a report from a file or `-` (stdin); prints an error and returns nil on failure.
   /// - Complexity: O(bytes)
   static func read(_ path: String, _ options: Options, _ processEnvironment: ProcessEnvironment)
-    -> Report?
+    -> Facts?
   {
     let file = path == "-" ? "/dev/stdin" : path
     do throws(SystemError) {

@@ -1,7 +1,7 @@
 import Arguments
 import Glibc
 import Primitives
-import Reports
+import Outputs
 
 /// `nacoscope status SOURCE… [WHAT]`: which nodes and consumers list which instances at the end of the logs.
 enum StatusCommand {
@@ -15,7 +15,7 @@ enum StatusCommand {
       try engine.watch(options, processEnvironment)
       return processEnvironment.signal() == SIGINT ? .interrupted : .finished
     }
-    var report: Report
+    var report: Facts
     if let timeoutMs = status.timeoutMs {
       report = try engine.wait(options, processEnvironment, timeoutMs: timeoutMs) {
         if status.expectation?.waitingSince == nil {
@@ -66,7 +66,7 @@ enum StatusCommand {
   }
 
   private static func warnOfOldLogs(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment
   ) {
     guard options.until == nil, options.verbosity != .quiet, let at = report.status?.at,
       processEnvironment.now * 1_000 - at > WaitLoop.maxIdleMs

@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 
 /// Decides when to report that a connection was lost or is back.
 struct ConnectionNotices {
@@ -58,7 +58,7 @@ struct ConnectionNotices {
 
 extension NodeConnection {
   /// Says since when and why the node's logs do not arrive, in the time zone of the nodes of `report`.
-  func problem(in report: Report) -> Bilingual {
+  func problem(in report: Facts) -> Bilingual {
     guard state != .catchingUp else { return FetchWords.catchingUp }
     if lacksPath, let reason { return FetchWords.wrongPath(reason: reason, address: address) }
     let time = TimeFormatter.second(since, of: report)

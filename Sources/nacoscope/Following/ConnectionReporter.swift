@@ -1,7 +1,7 @@
 import Analysis
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Reports lost connections of `follow` on stderr at once, and to the `--alert` receivers if they last.
 struct ConnectionReporter {
@@ -15,7 +15,7 @@ struct ConnectionReporter {
 
   init(_ session: FollowSession) { self.session = session }
 
-  mutating func recordOutages(in report: Report) {
+  mutating func recordOutages(in report: Facts) {
     let names = report.nodeProblems.filter {
       !$0.isOver && [.down, .majorityLost].contains($0.kind)
     }.flatMap(\.nodes)
@@ -26,7 +26,7 @@ struct ConnectionReporter {
   ///
   /// `wall` is this machine's time in ms. `report` supplies the nodes' time zone, and is called only after a change.
   mutating func update(
-    disconnected: [NodeConnection], among all: [NodeConnection], wall: Int64, report: () -> Report
+    disconnected: [NodeConnection], among all: [NodeConnection], wall: Int64, report: () -> Facts
   ) -> Bool {
     let printed =
       messages.changes(disconnected: disconnected, wall: wall)
@@ -55,11 +55,11 @@ struct ConnectionReporter {
   }
 
   private func finding(
-    for change: ConnectionNotices.Change, among all: [NodeConnection], wall: Int64, _ report: Report
-  ) -> Report.Finding {
+    for change: ConnectionNotices.Change, among all: [NodeConnection], wall: Int64, _ report: Facts
+  ) -> Facts.Finding {
     let connection = change.connection
-    var finding = Report.Finding.lostConnection(
-      to: InputText(connection.node), during: Report.Interval(from: connection.since, to: wall),
+    var finding = Facts.Finding.lostConnection(
+      to: InputText(connection.node), during: Facts.Interval(from: connection.since, to: wall),
       isOver: change.isOver)
     // Outputs do not mask ids, and the node may be named after its address.
     if let mask = session.processEnvironment.mask {

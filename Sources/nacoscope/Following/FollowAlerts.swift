@@ -2,7 +2,7 @@ import Alerts
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Sends each change that `follow` prints to the `--alert` receivers.
 ///
@@ -90,7 +90,7 @@ final class FollowAlerts {
   }
 
   /// Queues the loss or return of a connection for all receivers.
-  func enqueue(connection finding: Report.Finding, _ rendering: OutputRenderer) {
+  func enqueue(connection finding: Facts.Finding, _ rendering: OutputRenderer) {
     open()
     let change: FindingChange = finding.healed == true ? .healed : .new
     lostConnections.remove(finding.id)

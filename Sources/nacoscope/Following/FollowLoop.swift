@@ -3,7 +3,7 @@ import Arguments
 import Input
 import Pipeline
 import Primitives
-import Reports
+import Outputs
 
 /// The main loop of `follow`: waits for log writes, reads new lines, reports changes and updates the `-o` files.
 ///
@@ -32,14 +32,14 @@ struct FollowLoop: ~Copyable {
   private var files = AdaptiveThrottle(
     minIntervalMs: 0, share: 100, maxUrgentIntervalMs: FollowLoop.metricsIntervalMs)
   /// The last report and the results that it lacks, until the `-o` files have been written from them.
-  private var unpublished: (recent: Report, finished: FinishedResults)?
+  private var unpublished: (recent: Facts, finished: FinishedResults)?
   /// The number of events analysed at the last check for changes.
   private var analyzedEventCount = -1
   /// The number of events analysed at the last report.
   private var reportedEventCount = -1
   private var reported: Int?
   /// The last report, kept while time alone may make one of its messages due.
-  private var awaitedReport: Report?
+  private var awaitedReport: Facts?
   /// Rejected inputs that the user was already warned of.
   private var rejectedInputs: Set<InputText> = []
   /// Whether new input may have changed the `-o` files or expired a known issue.
@@ -117,7 +117,7 @@ struct FollowLoop: ~Copyable {
   }
 
   /// Replaces the list of known issues to suppress.
-  mutating func setKnownIssues(_ entries: [Report.KnownIssue]) { known.entries = entries }
+  mutating func setKnownIssues(_ entries: [Facts.KnownIssue]) { known.entries = entries }
 
   /// Makes the next step report, however recently the last one did.
   mutating func requestReport() {
@@ -266,7 +266,7 @@ struct FollowLoop: ~Copyable {
   }
 
   /// Warns once about each rejected input and incomplete copy or answer, whose lack of findings would look like a healthy cluster.
-  private mutating func warnOfRejectedInput(in report: Report) {
+  private mutating func warnOfRejectedInput(in report: Facts) {
     for problem in report.inputProblems
     where
       (problem.isRejection || problem.isFullTable || problem.isDoubt || problem.isUnsupportedFormat
@@ -307,7 +307,7 @@ struct FollowLoop: ~Copyable {
     state?.file.write(sections)
   }
 
-  private mutating func adoptPast(beside report: Report) {
+  private mutating func adoptPast(beside report: Facts) {
     let checkpoint = live.run.checkpointReport.map { known.previouslyReported(of: $0) }
     live.run.checkpointReport = nil
     reporter.adopt(
@@ -315,7 +315,7 @@ struct FollowLoop: ~Copyable {
       disconnected: live.disconnected.map { InputText($0.node) })
   }
 
-  private func moment(of report: Report, reached: Int64, isLast: Bool = false) -> FollowMoment {
+  private func moment(of report: Facts, reached: Int64, isLast: Bool = false) -> FollowMoment {
     FollowMoment(
       of: report, reached: reached, isLast: isLast,
       disconnected: live.disconnected.map { InputText($0.node) },
@@ -332,7 +332,7 @@ struct FollowLoop: ~Copyable {
   ///
   /// After a signal with `--state`, findings that arise only from the shutdown are left to the next run. Returns nil if
   /// stopped before the existing logs were read, since a partial report would look complete.
-  consuming func finish() -> Report? {
+  consuming func finish() -> Facts? {
     let isStopped = session.processEnvironment.signal() != 0
     notice.notifyStopping()
     guard live.hasReadOnce && live.monitor?.readCount != 0 || !session.shouldStop() else {

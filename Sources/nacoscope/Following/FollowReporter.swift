@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 
 /// Reports what changed between two reports of `follow`: each finding to programs, each incident to people.
 struct FollowReporter {
@@ -64,7 +64,7 @@ struct FollowReporter {
   }
 
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
-  mutating func adopt(checkpoint: Report?, beside report: Report, disconnected: [InputText]) {
+  mutating func adopt(checkpoint: Facts?, beside report: Facts, disconnected: [InputText]) {
     if let checkpoint {
       findings?.adopt(checkpoint, wasComplete: previous?.begins.isFinal != false)
       // The operations of a node that is not connected are missing here, and would be repeated later.
@@ -85,7 +85,7 @@ struct FollowReporter {
   }
 
   /// On the first start, summarises past problems in one line, or suppresses them for `--from now`.
-  mutating func summarizePast(_ report: Report, at moment: FollowMoment) {
+  mutating func summarizePast(_ report: Facts, at moment: FollowMoment) {
     guard isFirst else { return }
     isFirst = false
     if options.followsFromNow {
@@ -106,7 +106,7 @@ struct FollowReporter {
 
   /// Reports the changes since the last call, and returns whether some are still pending.
   mutating func reportChanges(
-    _ report: Report, tasks: [Report.Task]?, known: Set<String>, at moment: FollowMoment
+    _ report: Facts, tasks: [Diagnosis.Task]?, known: Set<String>, at moment: FollowMoment
   ) -> Bool {
     let isHistory = previous?.history(in: report) ?? { _ in false }
     session.setReport(report)
@@ -121,7 +121,7 @@ struct FollowReporter {
   }
 
   /// Prints the summary, unless a run that ended by itself had nothing to say, as in a cron job.
-  func printSummary(of report: Report, at moment: FollowMoment) {
+  func printSummary(of report: Facts, at moment: FollowMoment) {
     guard let feed, feed.hasDelivered || session.processEnvironment.signal() != 0 else { return }
     _ = session.announce(feed.summary(of: report, at: moment))
   }

@@ -1,10 +1,10 @@
-import Reports
+import Outputs
 
 /// Separates known issues (`--known`) from the findings to report.
 ///
 /// Suppressed findings are remembered, so that a later run reports them once their entry is removed.
 struct KnownIssueFilter {
-  var entries: [Report.KnownIssue]
+  var entries: [Facts.KnownIssue]
   /// The ids of the findings suppressed in the latest report.
   private(set) var present: Set<String> = []
   /// The ids that the previous run suppressed, kept until its findings are marked as reported.
@@ -13,7 +13,7 @@ struct KnownIssueFilter {
   static let section = "known-findings/1"
 
   /// Restores the suppressed ids from a previous run's `encoded` bytes, if any.
-  init(_ entries: [Report.KnownIssue], decoding bytes: [UInt8]?) {
+  init(_ entries: [Facts.KnownIssue], decoding bytes: [UInt8]?) {
     self.entries = entries
     let ids = String(decoding: bytes ?? [], as: UTF8.self).split(separator: "\n")
     former = Set(ids.map(String.init))
@@ -26,20 +26,20 @@ struct KnownIssueFilter {
   }
 
   /// The report with the findings that each entry matches.
-  func matched(_ report: Report) -> Report {
+  func matched(_ report: Facts) -> Facts {
     var whole = report
     whole.match(entries)
     return whole
   }
 
-  mutating func partition(_ report: Report) -> (whole: Report, reported: Report) {
+  mutating func partition(_ report: Facts) -> (whole: Facts, reported: Facts) {
     let whole = matched(report)
     present = Set(whole.known.flatMap(\.matches))
     return (whole, whole.withoutKnown)
   }
 
   /// Returns the previous run's findings without those that it suppressed.
-  mutating func previouslyReported(of conclusions: Report) -> Report {
+  mutating func previouslyReported(of conclusions: Facts) -> Facts {
     defer { former = [] }
     return conclusions.without(former)
   }

@@ -2,7 +2,7 @@ import Primitives
 import Analysis
 import Input
 import Pipeline
-import Reports
+import Outputs
 
 // Live commands (`follow`, `status --timeout`, `status --watch`) poll a `LiveSession`. `RemoteMirrors` copies each
 // remote source into a private directory, which `LogFollower` tails like any other. `MirrorProgress` keeps the
@@ -149,18 +149,18 @@ final class LiveSession {
   }
 
   /// Builds a report of the current state.
-  func report(reusing snapshot: LiveRun.FindingsSnapshot? = nil) -> Report {
+  func report(reusing snapshot: LiveRun.FindingsSnapshot? = nil) -> Facts {
     withAnswers(withConnectionProblems(run.report(reusing: snapshot)))
   }
 
   /// Reads the remaining input and completes the analysis as `analyze` would.
-  func finish() -> Report { withAnswers(finishLogs()) }
+  func finish() -> Facts { withAnswers(finishLogs()) }
 
   /// Adds the latest answers of the members, if they are asked, to a report of the logs.
-  func withAnswers(_ logged: Report) -> Report { answers?.applied(to: logged) ?? logged }
+  func withAnswers(_ logged: Facts) -> Facts { answers?.applied(to: logged) ?? logged }
 
   /// Like `finish`, but without the answers of the members.
-  func finishLogs() -> Report {
+  func finishLogs() -> Facts {
     let (start, deadline) = (
       WallClock.milliseconds, MonotonicClock.milliseconds + Self.finishTimeoutMs
     )
@@ -223,7 +223,7 @@ final class LiveSession {
     }
   }
 
-  private func withConnectionProblems(_ analyzed: Report) -> Report {
+  private func withConnectionProblems(_ analyzed: Facts) -> Facts {
     var report = analyzed
     for source in mirrors?.sources ?? [] {
       if source.isRedundant {
@@ -231,7 +231,7 @@ final class LiveSession {
       }
       guard let reason = source.failure else { continue }
       let words = InputError(source.address, .notFetched(reason)).words
-      report.inputProblems.append(Report.InputProblem(InputText(source.address), words))
+      report.inputProblems.append(Facts.InputProblem(InputText(source.address), words))
     }
     let gone = Set(mirrors?.sources.map(\.node) ?? []).subtracting(connections.map(\.node))
     report.disconnectedNodes = gone.union(disconnected.map(\.node)).sorted().map { InputText($0) }
@@ -240,7 +240,7 @@ final class LiveSession {
       report.inputProblems.removeAll { $0.source == InputText(connection.address) }
       report.unreadNodes.removeAll { $0.node == InputText(connection.node) }
       let message = connection.problem(in: report)
-      report.inputProblems.insert(Report.InputProblem(InputText(connection.node), message), at: 0)
+      report.inputProblems.insert(Facts.InputProblem(InputText(connection.node), message), at: 0)
     }
     return report
   }
@@ -256,7 +256,7 @@ extension RunOptions {
       argument.mirror = Path(source.directory).normalized
       sources.append(argument)
       sourceLocations.append(
-        Report.Source(node: InputText(source.node), location: InputText(source.address)))
+        Facts.Source(node: InputText(source.node), location: InputText(source.address)))
     }
   }
 }

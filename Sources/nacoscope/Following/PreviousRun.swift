@@ -1,5 +1,5 @@
 import Input
-import Reports
+import Outputs
 
 /// The extent of the run that wrote the state file.
 struct PreviousRun {
@@ -17,7 +17,7 @@ struct PreviousRun {
   ///
   /// The previous run did not report such a finding, and the lines that explained it are gone. If that run did not
   /// complete, findings in the later half of its range may have been undecided.
-  func history(in report: Report) -> ((Report.Finding) -> Bool)? {
+  func history(in report: Facts) -> ((Facts.Finding) -> Bool)? {
     guard let begin = report.span.from, begin < end, LogStartTimes(report).isWithoutSome(of: begins)
     else { return nil }
     let middle = begins.isFinal ? .max : begin + (end - begin) / 2
@@ -42,7 +42,7 @@ struct LogStartTimes {
     isFinal = false
   }
 
-  init(_ report: Report, isFinal: Bool = false) {
+  init(_ report: Facts, isFinal: Bool = false) {
     self.isFinal = isFinal
     for node in report.nodes {
       for log in node.logs { begins["\(node.id)/\(log.log)"] = log.span.from }

@@ -1,7 +1,7 @@
 import Pipeline
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Follows the sources for `status --timeout` until their report meets a condition.
 struct WaitLoop {
@@ -20,7 +20,7 @@ struct WaitLoop {
   ///
   /// `onWait` receives the report of the existing logs if it does not meet the condition. A cancelled wait returns an
   /// empty report.
-  func run(until isMet: (Report) -> Bool, onWait: (Report) -> Void) -> Report {
+  func run(until isMet: (Facts) -> Bool, onWait: (Facts) -> Void) -> Facts {
     var isFirstRun = true
     while true {
       while live.run.awaitsStreams, MonotonicClock.milliseconds < deadline, !isCancelled() {
@@ -35,7 +35,7 @@ struct WaitLoop {
       let readMs = MonotonicClock.milliseconds - start
       let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
       if !isFirstRun { follow(endingAt: end, until: isMet) }
-      if isCancelled() { return Report() }
+      if isCancelled() { return Facts() }
       // Records that arrived late were analysed out of order, so only a new run gives the right state.
       if live.run.lateCount > lateCount { live.restart() }
       // A live report lacks the newest seconds, in which the instance may have come back.
@@ -62,7 +62,7 @@ struct WaitLoop {
   }
 
   /// Polls until the condition is met, a record arrives late, or the time is up.
-  private func follow(endingAt end: Int64, until isMet: (Report) -> Bool) {
+  private func follow(endingAt end: Int64, until isMet: (Facts) -> Bool) {
     let lateCount = live.run.lateCount
     var reports = AdaptiveThrottle(minIntervalMs: 400, share: 4, maxIntervalMs: 5_000)
     while case let now = MonotonicClock.milliseconds, now < deadline, !isCancelled(),
@@ -80,16 +80,16 @@ struct WaitLoop {
     }
   }
 
-  private func withOutdatedLogs(_ analyzed: Report) -> Report {
+  private func withOutdatedLogs(_ analyzed: Facts) -> Facts {
     let message = StatusWords.notGrowing(seconds: Self.maxIdleMs / 1_000)
     var report = analyzed
     report.inputProblems += live.run.servers(
       notWrittenFor: Self.maxIdleMs, wall: WallClock.milliseconds
     )
     .filter { node in !live.disconnected.contains { $0.node == node } }
-    .map { Report.InputProblem(InputText($0), message) }
+    .map { Facts.InputProblem(InputText($0), message) }
     report.inputProblems += live.run.plan.streams.all.filter(\.isCatchingUp)
-      .map { Report.InputProblem(InputText($0.source.path), StatusWords.oldLinesArriving) }
+      .map { Facts.InputProblem(InputText($0.source.path), StatusWords.oldLinesArriving) }
     return report
   }
 }

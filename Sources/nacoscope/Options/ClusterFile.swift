@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// The `--cluster` file, which lists a cluster's nodes and their log sources.
 ///
@@ -95,7 +95,7 @@ struct ClusterFile: Sendable {
   }
 
   /// Adds the cluster's name to a report, and the node addresses that the logs do not contain.
-  func complete(_ report: inout Report) {
+  func complete(_ report: inout Facts) {
     report.cluster = InputText(name)
     for place in report.nodes.indices where report.nodes[place].addresses.isEmpty {
       let node = nodes.first { InputText($0.name) == report.nodes[place].id }
@@ -139,7 +139,7 @@ enum KnownIssuesFile {
   /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   static func entries(
     _ path: String?, rules: @autoclosure () -> [String]
-  ) throws(UsageError) -> [Report.KnownIssue] {
+  ) throws(UsageError) -> [Facts.KnownIssue] {
     guard let path else { return [] }
     return try SettingsFile.read(path, of: "--known") { text throws(YamlFileError) in
       let file = try YamlFile(name: path, text: text)
@@ -153,7 +153,7 @@ enum KnownIssuesFile {
 
   private static func entry(
     _ node: YamlNode, _ file: YamlFile, _ rules: [String]
-  ) throws(YamlFileError) -> Report.KnownIssue {
+  ) throws(YamlFileError) -> Facts.KnownIssue {
     try file.check(node, ["rule", "about", "until", "because"])
     guard let rule = try file.text("rule", in: node), let place = node["rule"] else {
       throw file.missing("rule", in: node)
@@ -170,7 +170,7 @@ enum KnownIssuesFile {
     if let until, !isDay(until) {
       throw file.failure(SettingWords.noDay, at: node["until"] ?? node)
     }
-    return Report.KnownIssue(
+    return Facts.KnownIssue(
       rule: rule, about: try file.text("about", in: node).map { InputText($0) }, until: until,
       because: InputText(because),
       line: node.line)
@@ -194,7 +194,7 @@ struct KnownIssueWarnings {
   private(set) var printed: Set<InputText> = []
 
   /// Warns about expired entries, and for the final report (`isLast`) also about unused ones.
-  mutating func warn(_ report: Report, isLast: Bool, _ processEnvironment: ProcessEnvironment) {
+  mutating func warn(_ report: Facts, isLast: Bool, _ processEnvironment: ProcessEnvironment) {
     guard options.verbosity != .quiet else { return }
     for entry in report.known where entry.isExpired || isLast && entry.matches.isEmpty {
       let what = [InputText(entry.rule), entry.about].compactMap(\.self).joined(separator: " ")

@@ -3,7 +3,7 @@ import Input
 import Pipeline
 import Arguments
 import Primitives
-import Reports
+import Outputs
 
 extension Options {
   /// Validates the parsed command line.
@@ -48,7 +48,7 @@ extension Options {
       about = parsed.text("about").map { IPAddress.canonical($0) }
       if parsed.command.words.first == "analyze", let name = parsed.text("service") {
         service = name
-        filters.append(Report.Filter(option: "--service", value: InputText(name)))
+        filters.append(Facts.Filter(option: "--service", value: InputText(name)))
       }
       // `nacoscope logs orders`: an operand that is not a file may be the subject of the report.
       let words = operands.filter { word in
@@ -59,7 +59,7 @@ extension Options {
       guard about == nil, words.count == 1, hasSource else { break }
       about = IPAddress.canonical(words[0])
       operands.removeAll { $0 == words[0] }
-      filters.append(Report.Filter(option: "--about", value: InputText(words[0])))
+      filters.append(Facts.Filter(option: "--about", value: InputText(words[0])))
       rerunArguments += ["--about", words[0]]
     case "follow", "events", "collect": break
     case "trace":
@@ -146,7 +146,7 @@ extension Options {
     } else {
       try readTableOutputs(parsed.all("output"))
     }
-    if let word = parsed.text("fail-on") { failOn = Report.Severity(rawValue: word) }
+    if let word = parsed.text("fail-on") { failOn = Severity(rawValue: word) }
     if parsed.text("mask") == "addresses" { mask = AddressMask() }
     redacts = !parsed.isOff("redact")
   }

@@ -4,7 +4,7 @@ import Arguments
 import Glibc
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// The validated command-line options.
 ///
@@ -26,7 +26,7 @@ struct Options {
   /// The options that affect the result, as arguments for reproducing it.
   var rerunArguments: [String] = []
   /// Options that leave something out of a report.
-  var filters: [Report.Filter] = []
+  var filters: [Facts.Filter] = []
   /// The subject that the report is limited to; nil for a full report.
   var about: String?
   /// The service that `analyze` is narrowed to, in addition to `about`.
@@ -56,7 +56,7 @@ struct Options {
   /// The number of the only incident to report.
   var incident: Int?
   /// The minimum severity that causes exit status 1; nil for never.
-  var failOn: Report.Severity? = .warning
+  var failOn: Severity? = .warning
   /// Whether only tasks count for the exit status.
   var ignoresHealed = false
   /// Whether the files of `-o` may replace any file but a log.
@@ -164,7 +164,7 @@ extension Options {
         }
         rerunArguments += ["--\(spec.name)", value]
         if Options.filtering.contains(spec.name) {
-          filters.append(Report.Filter(option: "--\(spec.name)", value: InputText(value)))
+          filters.append(Facts.Filter(option: "--\(spec.name)", value: InputText(value)))
         }
       }
     }
@@ -191,7 +191,7 @@ extension Language {
 
 extension UsageError {
   /// Rejects a time range without any log lines, whose report would look like an all-clear.
-  static func check(_ report: Report, _ options: Options) throws(UsageError) {
+  static func check(_ report: Facts, _ options: Options) throws(UsageError) {
     guard let other = report.actualLogRange else { return }
     func written(_ at: Int64) -> String {
       let text = RFC3339.text(at + other.offset).dropLast()

@@ -1,7 +1,7 @@
 import Primitives
 import Arguments
 import Input
-import Reports
+import Outputs
 
 /// The validated options of `status`.
 struct StatusOptions: Sendable {
@@ -73,7 +73,7 @@ struct StatusOptions: Sendable {
     if let address = query.what { expectation?.address = address }
   }
 
-  func verdict(on report: Report) -> StatusVerdict {
+  func verdict(on report: Facts) -> StatusVerdict {
     StatusVerdict(report, query, expecting: expectation)
   }
 }

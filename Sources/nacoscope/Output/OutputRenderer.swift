@@ -1,7 +1,7 @@
 import Primitives
 import Alerts
 import Explaining
-import Reports
+import Outputs
 
 /// Renders findings, traces and explanations with the user's output options.
 ///
@@ -12,7 +12,7 @@ struct OutputRenderer {
   /// The render options for stdout.
   private var stdoutOptions = RenderOptions()
   /// A report that contains only the nodes, from which `follow` takes the time zone for printing times.
-  var zones = Report()
+  var zones = Facts()
   /// The summaries of the report whose changes `follow` is printing.
   private var summaries: AlertSummaries?
   private let writesJSONLines: Bool
@@ -35,14 +35,14 @@ struct OutputRenderer {
   func options(for output: String?) -> RenderOptions { output == nil ? stdoutOptions : options }
 
   /// Sets the report whose changes follow; nil releases it.
-  mutating func setReport(_ report: Report?) {
+  mutating func setReport(_ report: Facts?) {
     if let report { zones.nodes = report.nodes }
     summaries = report.map { AlertSummaries($0, options) }
   }
 
   /// One change of a finding as a JSON line.
   func line(
-    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence]
+    _ finding: Facts.Finding, _ change: FindingChange, _ evidence: [Facts.Evidence]
   ) -> String {
     FindingChangeJSON.line(
       finding, change, evidence, summary: summaries?.summary(for: finding.id), options)
@@ -50,7 +50,7 @@ struct OutputRenderer {
 
   /// Converts a change of a finding to an alert.
   func alert(
-    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence],
+    _ finding: Facts.Finding, _ change: FindingChange, _ evidence: [Facts.Evidence],
     withLine: Bool
   ) -> AlertChange {
     let summary = summaries?.summary(for: finding.id)
@@ -65,7 +65,7 @@ struct OutputRenderer {
   /// Renders the output of `trace`: the short answer about the subject, followed by the table.
   /// - Complexity: O(rows)
   func table(
-    _ trace: TraceResult, _ answer: Report?, of what: InputText, for output: OutputDestination
+    _ trace: TraceResult, _ answer: Facts?, of what: InputText, for output: OutputDestination
   ) -> [UInt8] {
     let text = TraceReport.render(
       trace.rows, trace.timelines, of: trace.report, answer: answer, what: what,
@@ -85,7 +85,7 @@ struct OutputRenderer {
 
 extension OutputRenderer {
   /// Lets the short answer say why the exit status is 1.
-  mutating func explainExitStatus(of report: Report, _ given: Options) {
+  mutating func explainExitStatus(of report: Facts, _ given: Options) {
     options.exitsWithFindings = ExitStatus(of: report, given) == .findings
     stdoutOptions.exitsWithFindings = options.exitsWithFindings
   }

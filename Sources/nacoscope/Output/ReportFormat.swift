@@ -1,6 +1,6 @@
 import Arguments
 import Input
-import Reports
+import Outputs
 
 /// The output formats of a report.
 ///
@@ -56,7 +56,7 @@ enum ReportFormat: String, Sendable, CaseIterable {
 
   /// Renders the report in chunks, stopping when `write` returns false.
   /// - Complexity: O(size of the report)
-  func render(_ report: Report, _ options: RenderOptions, to write: ([UInt8]) -> Bool) {
+  func render(_ report: Facts, _ options: RenderOptions, to write: ([UInt8]) -> Bool) {
     switch self {
     case .json: JSONReport.write(report, options, to: write)
     case .markdown: _ = write(Array(MarkdownReport.render(report, options).utf8))

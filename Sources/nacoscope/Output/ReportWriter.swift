@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 
 struct ReportWriter {
   private let options: Options
@@ -35,7 +35,7 @@ struct ReportWriter {
   /// not stop the others.
   /// - Returns: Whether all were written; a stdout that nobody reads counts as written.
   mutating func write(
-    _ report: Report, toStandardOutput: Bool = true, isKept: Bool = false
+    _ report: Facts, toStandardOutput: Bool = true, isKept: Bool = false
   ) -> Bool {
     let (rendering, keptAt) = (rendering, isKept ? WallClock.time : nil)
     if report.span.to != end.logTime { end = (report.span.to, MonotonicClock.milliseconds) }

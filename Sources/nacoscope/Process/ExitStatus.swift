@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 
 /// The exit status of the process.
 enum ExitStatus: Int32, Sendable {
@@ -14,11 +14,11 @@ enum ExitStatus: Int32, Sendable {
   case interrupted = 130
 
   /// The status of a finished run; `incomplete` takes precedence over `findings`.
-  init(of report: Report, _ options: Options) {
+  init(of report: Facts, _ options: Options) {
     self.init(of: report, failOn: options.failOn, ignoresHealed: options.ignoresHealed)
   }
 
-  init(of report: Report, failOn: Report.Severity?, ignoresHealed: Bool = false) {
+  init(of report: Facts, failOn: Severity?, ignoresHealed: Bool = false) {
     // A logged error counts as recognised even if no line pattern matched.
     let recognised =
       report.findings.contains(where: \.isStatedByLog)

@@ -2,7 +2,7 @@ import Arguments
 import Glibc
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// The arguments, environment variables, standard streams and signals of the process.
 ///
@@ -137,7 +137,7 @@ struct ProcessEnvironment: Sendable {
     printMessage(RunWords.similarNames(names: Language.list(names.map { redactor($0) })))
   }
 
-  func printMessage(_ problem: Report.InputProblem) {
+  func printMessage(_ problem: Facts.InputProblem) {
     printMessage("\(problem.source): \(problem.message.text(in: language))" as InputText)
   }
 

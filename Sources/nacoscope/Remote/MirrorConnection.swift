@@ -1,6 +1,6 @@
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Runs the remote shell of one `LogMirror`, schedules its updates, and reconnects.
 ///

@@ -1,7 +1,7 @@
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// The connections for one address: a host, a container, or the pods that match it now.
 final class MirroredAddress {

@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Finds the pods of a `k8s://` address and reads their statuses, without blocking.
 ///

@@ -1,6 +1,6 @@
 import Arguments
 import Input
-import Reports
+import Outputs
 
 /// A run of `ssh`, `kubectl` or `docker` whose output goes to a temporary file.
 struct RemoteCommand {

@@ -1,6 +1,6 @@
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// The reason why `ssh`, `kubectl` or `docker` failed.
 struct RemoteFailure: Error {

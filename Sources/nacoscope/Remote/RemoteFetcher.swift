@@ -2,7 +2,7 @@ import Arguments
 import Glibc
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Fetches remote sources in parallel, each into an anonymous temporary file.
 struct RemoteFetcher {

@@ -1,7 +1,7 @@
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Keeps local copies of the logs of all remote sources up to date.
 ///

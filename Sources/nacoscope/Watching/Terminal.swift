@@ -1,6 +1,6 @@
 import Arguments
 import Glibc
-import Reports
+import Outputs
 
 /// Draws frames on the terminal and reads its keys.
 final class Terminal {

@@ -3,7 +3,7 @@ import Analysis
 import Arguments
 import Input
 import Pipeline
-import Reports
+import Outputs
 
 /// The main loop of `status --watch`: follows the logs and redraws the screen until the user quits.
 struct WatchLoop {
@@ -47,7 +47,7 @@ struct WatchLoop {
     self.processEnvironment = processEnvironment
     query = plan.status ?? StatusQuery()
     renderOptions = OutputRenderer(options, processEnvironment).options(for: nil)
-    screen = StatusScreen(Report(), query, renderOptions)
+    screen = StatusScreen(Facts(), query, renderOptions)
     terminal = try Terminal()
     // The filter also finds the instances that need no attention.
     var plan = plan

@@ -1,7 +1,7 @@
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @testable import nacoscope
@@ -95,7 +95,7 @@ struct ChineseTests {
 
   @Test("the error for a time range without logs is translated") func otherTime() {
     var report = FakeEngine.recognised()
-    report.actualLogRange = Report.LogTimeRange(from: 0, to: 60_000, zoneMinutes: 480, offset: 0)
+    report.actualLogRange = Facts.LogTimeRange(from: 0, to: 60_000, zoneMinutes: 480, offset: 0)
     let desk = run(["logs", "--since", "2026-05-20"], FakeEngine(report: report))
     #expect(desk.err.hasPrefix("错误：--since '2026-05-20'：这段时间内没有任何日志；现有日志从 '1970-01-01 "))
     #expect(desk.err.hasSuffix("（时区 +08:00）\n"))

@@ -1,7 +1,7 @@
 import Detectors
 import Arguments
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @testable import nacoscope

@@ -5,8 +5,8 @@ import Primitives
 import Synchronization
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 @testable import nacoscope
 
 @Suite("Commands write results to stdout and messages to stderr, and set the exit status")
@@ -18,9 +18,9 @@ struct CommandTests {
   }
 
   /// A report with one finding of this severity.
-  func report(_ severity: Report.Severity) -> Report {
+  func report(_ severity: Severity) -> Facts {
     var report = FakeEngine.recognised()
-    var finding = Report.Finding()
+    var finding = Facts.Finding()
     finding.severity = severity
     report.findings = [finding]
     return report
@@ -38,10 +38,10 @@ struct CommandTests {
   @Test(
     "findings at or above --fail-on exit with 1",
     arguments: [
-      ([], Report.Severity.notice, Status.finished), ([], .warning, .findings),
+      ([], Severity.notice, Status.finished), ([], .warning, .findings),
       ([], .critical, .findings), (["--fail-on", "critical"], .warning, .finished),
       (["--fail-on", "never"], .critical, .finished), (["--fail-on", "info"], .info, .findings),
-    ]) func severity(_ words: [String], _ severity: Report.Severity, _ expected: Status)
+    ]) func severity(_ words: [String], _ severity: Severity, _ expected: Status)
   {
     #expect(run(words + ["logs"], FakeEngine(report: report(severity))) == expected)
   }
@@ -56,7 +56,7 @@ struct CommandTests {
   {
     var found = report(hasTask ? .notice : .warning)
     found.findings[0].healed = true
-    var open = Report.UnresolvedIssue()
+    var open = Facts.UnresolvedIssue()
     open.isCertain = true
     found.unresolvedIssues = hasTask ? [open] : []
     #expect(run(words + ["logs"], FakeEngine(report: found)) == expected)
@@ -95,7 +95,7 @@ struct CommandTests {
 
   @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {
     var troubled = report(.critical)
-    var trouble = Report.InputProblem("", Message())
+    var trouble = Facts.InputProblem("", Message())
     trouble.source = "n1/x\u{1b}[2J.gz"
     trouble.message = Bilingual(en: "cut short", zh: "不完整").message
     troubled.inputProblems = [trouble]
@@ -108,7 +108,7 @@ struct CommandTests {
   }
 
   @Test("unrecognised input exits with 2") func unrecognised() {
-    #expect(run(["logs"], FakeEngine(report: Report())) == .incomplete)
+    #expect(run(["logs"], FakeEngine(report: Facts())) == .incomplete)
   }
 
   @Test("a usage error from the engine prints one line and exits with 64") func refusal() {
@@ -174,11 +174,11 @@ struct CommandTests {
 
   @Test("follow prints findings, and the report only with -o -")
   func follow() {
-    var finding = Report.Finding()
+    var finding = Facts.Finding()
     finding.rule = "sync-delay"
     finding.title = Bilingual(en: "10.0.1.21 came late", zh: "10.0.1.21 晚到").message
     let announce: @Sendable (FollowSession) -> Void = { [finding] session in
-      var (feed, report) = (FollowFeed(), Report())
+      var (feed, report) = (FollowFeed(), Facts())
       report.findings = [finding]
       _ = feed.update(report, at: FollowMoment(of: report), deliver: session.announce)
     }

@@ -1,6 +1,6 @@
 import Analysis
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @testable import nacoscope
@@ -44,8 +44,8 @@ struct ConnectionReporterTests {
       reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },
       alertConnection: { alerted += $0.nodes.affected.map(\.unredacted) },
       processEnvironment: FakeProcess().processEnvironment([]))
-    var (reporter, report) = (ConnectionReporter(session), Report())
-    report.nodeProblems = [Report.NodeProblem(kind: .down, nodes: ["b"])]
+    var (reporter, report) = (ConnectionReporter(session), Facts())
+    report.nodeProblems = [Facts.NodeProblem(kind: .down, nodes: ["b"])]
     reporter.recordOutages(in: report)
     let lost = ["a", "b", "nacos://lb"].map {
       NodeConnection(node: $0, address: $0, state: .lost, since: 0)
@@ -61,7 +61,7 @@ struct ConnectionReporterTests {
     arguments: [(20, []), (300, [false, true])] as [(Int64, [Bool?])])
   func loss(seconds: Int64, healed: [Bool?]) {
     let process = FakeProcess()
-    var alerts: [Report.Finding] = []
+    var alerts: [Facts.Finding] = []
     let session = FollowSession(
       reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },
       alertConnection: { alerts.append($0) }, processEnvironment: process.processEnvironment([]))
@@ -72,7 +72,7 @@ struct ConnectionReporterTests {
       _ = reporter.update(
         disconnected: second < seconds ? [lost] : [], among: [lost],
         wall: lost.since + second * 1_000
-      ) { Report() }
+      ) { Facts() }
     }
     #expect(
       process.err

@@ -1,6 +1,6 @@
 import Pipeline
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @testable import nacoscope

@@ -3,25 +3,25 @@ import Input
 import Primitives
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 @testable import nacoscope
 
 @Suite("Every report format is safe to display and is recognised as nacoscope output")
 struct ReportFormatTests {
   /// A report with one finding that uses `text` as its title, text and node name.
-  private static func report(_ text: String) -> Report {
-    var finding = Report.Finding()
+  private static func report(_ text: String) -> Facts {
+    var finding = Facts.Finding()
     finding.severity = .warning
     finding.title = Bilingual(en: text, zh: text).message
     finding.text = finding.title
     finding.nodes.affected = [InputText(text)]
-    var report = Report()
+    var report = Facts()
     report.findings = [finding]
     return report
   }
 
-  private static func written(_ format: ReportFormat, _ report: Report, _ language: Language)
+  private static func written(_ format: ReportFormat, _ report: Facts, _ language: Language)
     -> [UInt8]
   {
     var options = RenderOptions()
@@ -44,7 +44,7 @@ struct ReportFormatTests {
 
   @Test("written reports are recognised in both languages", arguments: ReportFormat.allCases)
   func recognised(_ format: ReportFormat) {
-    for report in [Report(), Self.report("node1 was cut off")] {
+    for report in [Facts(), Self.report("node1 was cut off")] {
       for language in Language.allCases {
         let head = Self.written(format, report, language).prefix(ToolOutputKind.headCount)
         #expect(ToolOutputKind(head: head) == OutputDestination(path: nil, format: format).kind)

@@ -2,7 +2,7 @@ import Arguments
 import Export
 import Input
 import Primitives
-import Reports
+import Outputs
 import Synchronization
 
 @testable import Explaining
@@ -71,10 +71,10 @@ struct FakeEngine: AnalysisEngine {
   var pcre2Version: String { "10.42" }
 
   /// A report in which one line was understood.
-  static func recognised() -> Report {
-    var report = Report()
-    var node = Report.Node()
-    var log = Report.LogCoverage()
+  static func recognised() -> Facts {
+    var report = Facts()
+    var node = Facts.Node()
+    var log = Facts.LogCoverage()
     (log.records, log.matched) = (1, 1)
     node.logs = [log]
     report.nodes = [node]
@@ -94,19 +94,19 @@ struct FakeEngine: AnalysisEngine {
     SourceDiscovery([])
   }
   func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
-    -> Report
+    -> Facts
   {
     if let refusal { throw refusal }
     return report
   }
-  func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report? {
+  func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Facts? {
     following(session)
     return report
   }
   func wait(
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
-    until isMet: (Report) -> Bool, onWait: (Report) -> Void
-  ) throws(UsageError) -> Report {
+    until isMet: (Facts) -> Bool, onWait: (Facts) -> Void
+  ) throws(UsageError) -> Facts {
     try analyze(options, processEnvironment)
   }
 
@@ -117,7 +117,7 @@ struct FakeEngine: AnalysisEngine {
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> TraceResult
   {
-    var row = Report.TraceRow()
+    var row = TraceRow()
     row.node = "n1"
     row.says = Bilingual(en: "DELETE of 10.0.1.21", zh: "删除 10.0.1.21").message
     row.mark = .operation
@@ -131,14 +131,14 @@ struct FakeEngine: AnalysisEngine {
   }
   func explain(
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: (Explanation) -> Bool
-  ) throws(UsageError) -> [Report.InputProblem] {
+  ) throws(UsageError) -> [Facts.InputProblem] {
     let made = Explanation(
       line: 1, text: Array(options.explainOperands.joined(separator: "|").utf8), message: .none)
     _ = body(made)
     return []
   }
   func verify(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment,
     in directories: [String]
   ) throws(UsageError) -> EvidenceVerification {
     EvidenceVerification(

@@ -1,4 +1,4 @@
-import Assessing
+import Diagnosis
 import Analysis
 import Primitives
 import Scenarios

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Sweeps
 import Synchronization
 import Testing

@@ -3,7 +3,7 @@ import Foundation
 import Sweeps
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The answers of the nodes and their logs give one result")
 struct APIWithLogsTests {
@@ -71,8 +71,8 @@ struct APIWithLogsTests {
 
   @Test("a member is found by its address, by its pod name or by elimination")
   func names() {
-    func node(_ id: InputText, _ addresses: InputText...) -> Report.Node {
-      var node = Report.Node()
+    func node(_ id: InputText, _ addresses: InputText...) -> Facts.Node {
+      var node = Facts.Node()
       (node.id, node.addresses) = (id, addresses)
       return node
     }

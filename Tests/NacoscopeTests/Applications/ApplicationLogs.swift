@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 
 /// Builds application logs in the RuoYi layout and analyses them.
 enum ApplicationLogs {

@@ -3,7 +3,7 @@ import Primitives
 import Foundation
 import Input
 import Pipeline
-import Reports
+import Outputs
 import Testing
 
 /// The servers' logs run from 07:12:18 to 07:14:49 at +08:00; node3 is cut off from 07:12:47 to 07:13:50.
@@ -68,14 +68,14 @@ struct ApplicationsBesideServersTests {
     }
   }
 
-  private func report(_ files: [String: String]) throws -> Report {
+  private func report(_ files: [String: String]) throws -> Facts {
     try fixture.withCopy { copy in
       try write(files, to: copy)
       return Analysis().report([copy])
     }
   }
 
-  private func error(of application: String, in report: Report) throws -> Report.Finding {
+  private func error(of application: String, in report: Facts) throws -> Facts.Finding {
     try #require(report.findings.first { $0.nodes.affected == [InputText(application)] })
   }
 

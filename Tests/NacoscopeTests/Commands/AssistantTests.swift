@@ -1,7 +1,7 @@
 import Detectors
 import Foundation
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("Programs and assistants get a compact answer")
@@ -42,7 +42,7 @@ struct AssistantTests {
       (open.nodes, open.text, open.command) = (["\(number)"], long, InputText(long.en))
       return open
     }
-    report.inputProblems = (0..<50).map { Report.InputProblem(InputText(long.en + "\($0)"), long) }
+    report.inputProblems = (0..<50).map { Facts.InputProblem(InputText(long.en + "\($0)"), long) }
     let bytes = AnswerJSON.bytes(report, RenderOptions())
     let answer = try JSONValue(reading: bytes)
     #expect(bytes.count <= 4096)

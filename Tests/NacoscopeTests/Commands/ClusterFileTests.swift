@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("--cluster names a cluster and its nodes")

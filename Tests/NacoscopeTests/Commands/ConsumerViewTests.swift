@@ -6,7 +6,7 @@ import Input
 import Testing
 
 @testable import Pipeline
-@testable import Reports
+@testable import Outputs
 
 @Suite("Consumers in the chart, in trace and events, and as the subject of a question")
 struct ConsumerViewTests {
@@ -60,7 +60,7 @@ struct ConsumerViewTests {
   private func analyze(
     _ consumers: [String: String], tracing subject: String = "", events: EventLog? = nil,
     hasServer: Bool = true
-  ) throws -> (report: Report, trace: String) {
+  ) throws -> (report: Facts, trace: String) {
     try ScratchDirectory.with { folder in
       var files = consumers.map { ("\($0)/app.log", $1) }
       if hasServer { files.append(("nacos1/naming-server.log", Self.serverLog)) }
@@ -112,8 +112,8 @@ struct ConsumerViewTests {
     var logs = ["cart": Self.consumerLog(drops: "10:02:20", fails: ["10:02:05", "10:02:30"])]
     for number in 1...8 { logs["shop\(number)"] = Self.consumerLog(drops: "10:02:00") }
     let report = try analyze(logs).report
-    func tracks(_ report: Report) -> [TimelineChart.NodeTrack] {
-      ReportSections(report, RenderOptions()).chart(of: report.timelines)?.rows.first?
+    func tracks(_ report: Facts) -> [TimelineChart.NodeTrack] {
+      Wording(report, RenderOptions()).chart(of: report.timelines)?.rows.first?
         .strips ?? []
     }
     #expect(tracks(report).map(\.title.plainText) == ["nacos1", "cart", "shop1 +7"])

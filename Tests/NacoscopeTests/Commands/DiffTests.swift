@@ -3,17 +3,17 @@ import Analysis; import Primitives
 import Foundation
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("nacoscope diff shows whether problems are resolved")
 struct DiffTests {
   /// A finding about an instance, on a day in May at that minute.
   private func finding(
-    _ id: String, _ severity: Report.Severity, healed: Bool?, minute: Int64 = 1,
+    _ id: String, _ severity: Severity, healed: Bool?, minute: Int64 = 1,
     rule: String = "sync-delay", ip: String = "10.0.1.21"
-  ) -> Report.Finding {
-    var finding = Report.Finding()
+  ) -> Facts.Finding {
+    var finding = Facts.Finding()
     finding.id = id
     finding.rule = rule
     finding.severity = severity
@@ -21,20 +21,20 @@ struct DiffTests {
     finding.subject.ip = InputText(ip)
     finding.subject.port = 8080
     finding.title = Bilingual(en: "\(ip) came late", zh: "\(ip) 晚到").message
-    finding.interval = Report.Interval(from: at(minute), to: at(minute + 1))
+    finding.interval = Facts.Interval(from: at(minute), to: at(minute + 1))
     return finding
   }
 
   private func at(_ minute: Int64) -> Int64 { 1_779_283_440_000 + minute * 60_000 }
 
   private func report(
-    _ findings: [Report.Finding], from: Int64 = 0, to: Int64 = 10, nodes: [String] = ["node1"]
-  ) -> Report {
-    var report = Report()
-    report.span = Report.Interval(from: at(from), to: at(to))
+    _ findings: [Facts.Finding], from: Int64 = 0, to: Int64 = 10, nodes: [String] = ["node1"]
+  ) -> Facts {
+    var report = Facts()
+    report.span = Facts.Interval(from: at(from), to: at(to))
     report.findings = findings
     report.nodes = nodes.map { name in
-      var node = Report.Node()
+      var node = Facts.Node()
       node.id = InputText(name)
       return node
     }
@@ -42,7 +42,7 @@ struct DiffTests {
   }
 
   /// Runs `nacoscope diff` on two reports.
-  private func diff(_ old: Report, _ new: Report, _ words: [String] = []) throws
+  private func diff(_ old: Facts, _ new: Facts, _ words: [String] = []) throws
     -> ToolRunner.ProcessResult
   {
     try ScratchDirectory.with { folder in
@@ -60,7 +60,7 @@ struct DiffTests {
     let late = finding("f-1", .warning, healed: false)
     let healed = finding("f-1", .warning, healed: true)
     let other = finding("f-2", .critical, healed: false, ip: "10.0.1.22")
-    let cases: [(old: [Report.Finding], new: [Report.Finding], says: String, status: Int32)] = [
+    let cases: [(old: [Facts.Finding], new: [Facts.Finding], says: String, status: Int32)] = [
       ([late], [healed], "Yes, it is over", 0), ([late], [], "Yes, it is over", 0),
       ([late], [late], "No, it is not over: 1 problem", 0),
       ([late], [healed, other], "The problems of the old report are over", 1),
@@ -114,7 +114,7 @@ struct DiffTests {
   @Test("a problem that an older release could not report is not new")
   func older() throws {
     var new = report([finding("f-1", .warning, healed: true)])
-    var cut = Report.NodeProblem()
+    var cut = Facts.NodeProblem()
     cut.id = "d-1"
     cut.kind = .cutOff
     cut.nodes = ["node1"]

@@ -4,7 +4,7 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 @testable import nacoscope
 
 @Suite("Printed names can be looked up, and mistyped ones get suggestions")

@@ -1,6 +1,6 @@
 import Foundation; import Primitives
 import Input
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -8,7 +8,7 @@ import Testing
 
 @Suite("trace shows the lines and operations of all nodes about one subject")
 struct TraceTests {
-  private func rows(_ what: String, _ name: String) throws -> [Report.TraceRow] {
+  private func rows(_ what: String, _ name: String) throws -> [TraceRow] {
     var plan = RunOptions()
     plan.sources = [SourceArgument(Fixture(name).directory.path)]
     var run = BatchRun(plan, Analysis.patterns, tracing: TraceSubject(what))
@@ -97,7 +97,7 @@ struct TraceTests {
       timeline.nodes[2].periods.contains {
         $0.state == .shown && $0.from ?? 0 < moment && $0.to ?? .max > moment + 10_000
       })
-    let text = TraceReport.render([Report.TraceRow()], timelines, of: report, what: "x")
+    let text = TraceReport.render([TraceRow()], timelines, of: report, what: "x")
     #expect(text.contains("\n10.0.4.1:8080 cut-0\n  node1"))
     #expect(text.contains("!!!!!"))
   }

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("nacoscope verify rechecks every line that a report cites")

@@ -4,7 +4,7 @@ import Foundation
 import Input
 import Pipeline
 import Primitives
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -60,7 +60,7 @@ struct LiveEqualsBatchTests {
   }
 
   /// Expects the same findings and operations as in a batch run on the complete logs.
-  private func expectSame(_ live: Report, as growth: FixtureReplayer, _ comment: Comment) {
+  private func expectSame(_ live: Facts, as growth: FixtureReplayer, _ comment: Comment) {
     var plan = plan(growth, in: growth.plain)
     // A live run waits as if there were access logs, and the wait decides which records first bound the clocks.
     if !live.nodes.flatMap(\.logs).contains(where: { $0.log == "access" }) {
@@ -83,7 +83,7 @@ struct LiveEqualsBatchTests {
     return plan
   }
 
-  private func essence(_ report: Report) -> [String] {
+  private func essence(_ report: Facts) -> [String] {
     report.findings.map { finding in
       let measured = finding.measured.sorted { $0.key.rawValue < $1.key.rawValue }.map {
         "\($0.key)=\($0.value)"

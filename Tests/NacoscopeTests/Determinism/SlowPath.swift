@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 
 @testable import Analysis
 @testable import Pipeline
@@ -55,7 +55,7 @@ enum SlowPath {
 
 extension BatchRun {
   /// Like `run`, but analyses each read immediately and then clears all caches.
-  mutating func runWithoutCaches() -> Report {
+  mutating func runWithoutCaches() -> Facts {
     let scannedChunk = ScannedChunk()
     var order = analyzer.timeline.readingOrder
     let slice = ExtractedChunk()

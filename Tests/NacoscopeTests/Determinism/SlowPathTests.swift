@@ -1,7 +1,7 @@
 import Analysis
 import Foundation
 import Primitives
-import Reports
+import Outputs
 import Sweeps
 import Testing
 

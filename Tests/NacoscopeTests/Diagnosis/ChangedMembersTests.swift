@@ -1,7 +1,7 @@
 import Analysis
 import Foundation
 import Input
-import Reports
+import Outputs
 import Testing
 
 @testable import Pipeline

@@ -1,13 +1,13 @@
 import Detectors
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("Clock adjustments and the end of daylight saving time change no finding")
 struct ClockAdjustmentTests {
   /// Analyses the fixture after `move` has changed each record's time of day (in seconds) and access log zone.
   private func report(_ move: (_ node: String, _ second: Int) -> (Int, zone: String)) throws
-    -> Report
+    -> Facts
   {
     try SavedLogs.with { saved in
       try saved.each { records in

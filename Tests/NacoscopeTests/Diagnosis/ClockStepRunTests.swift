@@ -3,7 +3,7 @@ import Foundation
 import Input
 import Pipeline
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("A step of a clock is corrected and reported once")
@@ -74,11 +74,11 @@ struct ClockStepRunTests {
     return plan
   }
 
-  private func others(_ report: Report) -> [String] {
+  private func others(_ report: Facts) -> [String] {
     report.findings.map(\.rule).filter { $0 != "clock-step" && $0 != "log-missing" }
   }
 
-  private func check(_ report: Report, _ steps: [Step]) {
+  private func check(_ report: Facts, _ steps: [Step]) {
     let found = report.findings.filter { $0.rule == "clock-step" }
     let expected = steps.map { "node\($0.node) was set \($0.sizeMs < 0 ? "back" : "forward")" }
     #expect(found.count == steps.count && found.allSatisfy { $0.verdict == .proved })

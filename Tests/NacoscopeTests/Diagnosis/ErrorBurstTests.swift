@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("A burst of unknown errors on all nodes of a healthy cluster")
 struct ErrorBurstTests {

@@ -3,7 +3,7 @@ import Detectors
 import Foundation
 import Input
 import Primitives
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -13,7 +13,7 @@ import Testing
 @Suite("A full table never gives an all-clear")
 struct FullTableTests {
   /// The report on a fixture when no table holds more than one entry.
-  private static func crampedReport(_ fixture: Fixture) -> Report {
+  private static func crampedReport(_ fixture: Fixture) -> Facts {
     var plan = RunOptions()
     plan.sources = [SourceArgument(fixture.directory.path)]
     var run = BatchRun(plan, Analysis.patterns)

@@ -2,11 +2,11 @@ import Detectors; import Primitives
 import Foundation
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("An offline that one node did not apply, on real servers")
 struct LaggingNodeTests {
-  private func answer(_ report: Report) -> String {
+  private func answer(_ report: Facts) -> String {
     ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 

@@ -4,14 +4,14 @@ import Sweeps
 import Testing
 
 @testable import Pipeline
-@testable import Reports
+@testable import Outputs
 
 @Suite("A real cluster whose logs begin after its pods have registered")
 struct LongRunningTests {
   /// node1 keeps 10.78.31.43:8009 from its offline at 14:47:12 until 14:48:22.
   private static let fixture = Fixture("long-running")
 
-  private func answer(_ report: Report) -> String {
+  private func answer(_ report: Facts) -> String {
     ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 

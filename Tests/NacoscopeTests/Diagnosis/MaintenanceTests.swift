@@ -3,11 +3,11 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Maintenance is a notice, unless it does harm or a member stays away")
 struct MaintenanceTests {
-  private func titles(_ report: Report) -> [String] {
+  private func titles(_ report: Facts) -> [String] {
     FindingGrouping.incidents(of: report).map {
       "\($0.severity) \($0.title.text(in: .en).unredacted)"
     }
@@ -27,7 +27,7 @@ struct MaintenanceTests {
         titles(whole).first?.hasPrefix("critical Rolling restart: 3 of 3 nodes done; 8 instances")
           == true)
       #expect(whole.nodeProblems.allSatisfy { $0.minSeverity == .notice })
-      let sections = ReportSections(whole, RenderOptions())
+      let sections = Wording(whole, RenderOptions())
       let summary = IncidentSummary(try #require(sections.incidents.first), sections)
       #expect(summary.text.plainText.contains("Deploys are safe again from 08:00:23."))
     }
@@ -54,7 +54,7 @@ struct MaintenanceTests {
   }
 
   /// Stops nodes in good order, which their peers then miss until the logs end at second 450.
-  private func stopped(_ nodes: [Int], at second: Int) throws -> Report {
+  private func stopped(_ nodes: [Int], at second: Int) throws -> Facts {
     var logs = WrittenCluster()
     for node in nodes {
       logs.stop(node, at: second)

@@ -3,7 +3,7 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The causes of recorded faults, and what is said if a cause is unknown")
 struct RecordedCauseTests {

@@ -2,7 +2,7 @@ import Analysis
 import Primitives
 import Detectors
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("Every rule fires on its fixture and stays quiet on its look-alike")
@@ -11,12 +11,12 @@ struct RuleTests {
   struct ExpectedFinding: Sendable, CustomStringConvertible {
     var rule: String
     var fixture: String
-    var severity: Report.Severity
+    var severity: Severity
     /// ip:port; empty for a finding about nodes.
     var instance = ""
     /// A node that must be among the affected.
     var node: String
-    var minVerdict = Report.Verdict.likely
+    var minVerdict = Certainty.likely
     var description: String { "\(rule) on \(fixture)" }
   }
 
@@ -215,7 +215,7 @@ struct RuleTests {
     #expect(Fixture(fixture).report.inputProblems.isEmpty)
   }
 
-  static func instance(_ finding: Report.Finding) -> String {
+  static func instance(_ finding: Facts.Finding) -> String {
     guard let ip = finding.subject.ip, let port = finding.subject.port else { return "" }
     return "\(ip):\(port)"
   }

@@ -1,6 +1,6 @@
 import Detectors
 import Foundation; import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("Server logs get no false all-clear and no unsupported diagnosis")
@@ -30,7 +30,7 @@ struct ServerDiagnosisTests {
     }.joined()
   }
 
-  private func findings(_ rule: String, in logs: [String: String]) throws -> [Report.Finding] {
+  private func findings(_ rule: String, in logs: [String: String]) throws -> [Facts.Finding] {
     try LoggedErrorTests.report(logs).findings.filter { $0.rule == rule }
   }
 

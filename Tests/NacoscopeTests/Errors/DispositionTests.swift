@@ -1,6 +1,6 @@
 import Detectors; import Primitives
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("One list of rules decides whether an error is a task")
@@ -306,7 +306,7 @@ struct DispositionTests {
     }
   }
 
-  private static func report(_ logs: [String: String]) throws -> Report {
+  private static func report(_ logs: [String: String]) throws -> Facts {
     try withFolder(logs) { Analysis().report(words: [$0]) }
   }
 

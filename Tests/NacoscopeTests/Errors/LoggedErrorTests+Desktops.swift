@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 // Single servers on the machines of developers, most of them old.

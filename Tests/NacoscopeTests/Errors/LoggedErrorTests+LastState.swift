@@ -1,5 +1,5 @@
 import Detectors
-import Reports
+import Outputs
 import Testing
 
 // The state of a standalone server and its services at the end of the logs.

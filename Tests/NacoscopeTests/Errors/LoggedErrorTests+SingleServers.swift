@@ -1,7 +1,7 @@
 import Analysis
 import Detectors
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 extension LoggedErrorTests {

@@ -1,5 +1,5 @@
 import Foundation; import Detectors; import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("Logged errors are reported unless the logs explain them")
@@ -12,7 +12,7 @@ struct LoggedErrorTests {
   }
 
   /// Analyses one node whose logs are given as contents by file name.
-  static func report(_ logs: [String: String]) throws -> Report {
+  static func report(_ logs: [String: String]) throws -> Facts {
     try ScratchDirectory.with { folder in
       for (name, text) in logs {
         try text.write(
@@ -22,7 +22,7 @@ struct LoggedErrorTests {
     }
   }
 
-  static func errors(_ report: Report) -> [Report.Finding] {
+  static func errors(_ report: Facts) -> [Facts.Finding] {
     report.findings.filter { $0.rule == "logged-error" }
   }
 

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("A Nacos cause needs Nacos evidence")
@@ -11,7 +11,7 @@ struct NacosEvidenceTests {
     try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(String.init)
   }
 
-  private func errors(in text: String) throws -> [Report.Finding] {
+  private func errors(in text: String) throws -> [Facts.Finding] {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("output.log")
       try Data((text + "\n").utf8).write(to: file)

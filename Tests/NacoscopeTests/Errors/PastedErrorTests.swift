@@ -1,5 +1,5 @@
 import Foundation; import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("A few pasted lines get a helpful answer")

@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 
 /// Builds logs of a standalone Nacos 1.1 server from pairs of a time in seconds and a message.
 enum StandaloneServerLogs {

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("nacoscope follow --format jsonl writes each finding for programs")

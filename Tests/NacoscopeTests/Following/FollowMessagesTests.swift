@@ -1,7 +1,7 @@
 import Foundation
 import Input
 import Pipeline
-import Reports
+import Outputs
 import Testing
 
 @Suite("The messages of follow while real logs grow")
@@ -18,7 +18,7 @@ struct FollowMessagesTests {
     var run = LiveRun(plan, Analysis.patterns)
     var (feed, clock) = (FollowFeed(), Int64(0))
     var messages: [(reached: Int64, text: String)] = []
-    func update(_ report: Report, reached: Int64?) {
+    func update(_ report: Facts, reached: Int64?) {
       _ = feed.update(
         report, at: FollowMoment(of: report, reached: reached, isLast: reached == nil),
         deliver: {

@@ -3,15 +3,15 @@ import Analysis
 import Foundation
 import Input
 import Pipeline
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
 /// Replays a fixture as three remote sources, one of which is not connected for a while.
 private struct InterruptedReplay {
   /// The reports that were built while the analysis went on without the node.
-  private(set) var duringGap: [Report] = []
-  private(set) var last = Report()
+  private(set) var duringGap: [Facts] = []
+  private(set) var last = Facts()
   private(set) var lateCount = 0
   private(set) var raisedWait: Int64?
 

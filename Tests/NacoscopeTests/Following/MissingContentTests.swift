@@ -1,7 +1,7 @@
 import Foundation
 import Input
 import Pipeline
-import Reports
+import Outputs
 import Sweeps
 import Testing
 

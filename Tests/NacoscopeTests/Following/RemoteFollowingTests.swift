@@ -1,6 +1,6 @@
 import Foundation
 import ProcessSupport
-import Reports
+import Outputs
 import Sweeps
 import Testing
 

@@ -1,7 +1,7 @@
 import Foundation
 import Input
 import Pipeline
-import Reports
+import Outputs
 import Testing
 
 @Suite("A restarted follow reads only as far back as its rules need")

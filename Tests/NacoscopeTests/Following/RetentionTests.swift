@@ -5,7 +5,7 @@ import Pipeline
 import Sweeps
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("follow forgets what is over, and nothing else")
 struct RetentionTests {
@@ -17,9 +17,9 @@ struct RetentionTests {
     var incidents = FollowFeed()
     var findings = FindingFeed(reportsEveryID: true)
     var messages: [String] = []
-    var report = Report()
+    var report = Facts()
     /// The report as the files of `-o` get it.
-    var whole = Report()
+    var whole = Facts()
     /// The results of the last such report, each with the lines that it cites.
     var results: [String] = []
 
@@ -84,13 +84,13 @@ struct RetentionTests {
     return follower
   }
 
-  private func tasks(of report: Report) -> [String] {
+  private func tasks(of report: Facts) -> [String] {
     report.tasks.map {
       "\($0.isCertain) \($0.asFinding(among: report.findings).id) \($0.command?.unredacted ?? "")"
     }
   }
 
-  private func results(of report: Report) -> [String] {
+  private func results(of report: Facts) -> [String] {
     func lines(_ ids: [String]) -> [String] { report.evidence.read(ids).map(\.text.unredacted) }
     let findings = report.findings.map { "\($0.id) \($0.title.en) \(lines($0.evidence))" }
     let problems = report.nodeProblems.map {
@@ -181,7 +181,7 @@ struct RetentionTests {
     #expect(report.operations.contains { $0.id == issue.operation })
     let ip = try #require(issue.subject.ip)
     #expect(report.evidence.read(issue.evidence).contains { $0.text.contains(ip.unredacted) })
-    let scope = ReportSections(report, RenderOptions()).scope().map(\.plainText)
+    let scope = Wording(report, RenderOptions()).scope().map(\.plainText)
     #expect(scope.contains { $0.hasPrefix("This report covers the time since ") })
   }
 }

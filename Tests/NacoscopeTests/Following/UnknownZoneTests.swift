@@ -2,7 +2,7 @@ import Analysis
 import Foundation
 import Input
 import Pipeline
-import Reports
+import Outputs
 import Testing
 
 @Suite("follow analyses logs in which no line shows the time zone")
@@ -13,8 +13,8 @@ struct UnknownZoneTests {
   /// Follows a node that logs an error every 3 s, and whose other log stays quiet.
   ///
   /// The files are modified `delay` seconds after their lines were written. Following begins at second `from`.
-  private func follow(from: Int, to: Int, delay: Int) throws -> Report {
-    var report = Report()
+  private func follow(from: Int, to: Int, delay: Int) throws -> Facts {
+    var report = Facts()
     try ScratchDirectory.with { folder in
       func write(_ name: String, _ text: String, at second: Int) throws {
         let file = folder.appendingPathComponent(name)

@@ -1,6 +1,6 @@
 import Analysis
 import Foundation
-import Reports
+import Outputs
 import Sweeps
 import Testing
 

@@ -4,23 +4,23 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("The short answer leads with the summary that the other outputs share")
 struct AnswerSummaryTests {
   private static let cut = Fixture("offline-one-node-behind")
 
-  private func summary(of report: Report, _ options: RenderOptions = .init()) throws
+  private func summary(of report: Facts, _ options: RenderOptions = .init()) throws
     -> IncidentSummary
   {
-    let sections = ReportSections(report, options)
+    let sections = Wording(report, options)
     return IncidentSummary(try #require(sections.incidents.first), sections)
   }
 
   /// The answer without its chart.
-  private func answer(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    ShortAnswerText.text(ReportSections(report, options), options)
+  private func answer(_ report: Facts, _ options: RenderOptions = .init()) -> String {
+    ShortAnswerText.text(Wording(report, options), options)
   }
 
   private func count(_ part: String, in text: String) -> Int {
@@ -75,13 +75,13 @@ struct AnswerSummaryTests {
   func chartOfIncident() throws {
     var report = Fixture("clicked-node-behind").report
     let start = try #require(report.span.from)
-    var earlier = Report.NodeProblem()
+    var earlier = Facts.NodeProblem()
     (earlier.id, earlier.kind, earlier.nodes) = ("d-earlier", .down, ["node1"])
     (earlier.isOver, earlier.isOrderly) = (true, true)
-    earlier.interval = Report.Interval(from: start - 3_600_000, to: start - 3_580_000)
+    earlier.interval = Facts.Interval(from: start - 3_600_000, to: start - 3_580_000)
     report.span.from = earlier.interval.from
     report.nodeProblems.insert(earlier, at: 0)
-    let sections = ReportSections(report, .init())
+    let sections = Wording(report, .init())
     let chart = try #require(sections.worstInstanceChart(of: sections.incidents.first))
     #expect(chart.from > start - 60_000)
   }
@@ -129,7 +129,7 @@ struct AnswerSummaryTests {
   func sideIssue(_ rule: Rule) {
     var report = Self.cut.report
     report.findings.append(
-      Report.Finding(
+      Facts.Finding(
         id: "f-side", rule: rule.rawValue, reason: "known", disposition: .harmless,
         severity: .notice, healed: false,
         title: Message("A side issue")))
@@ -144,9 +144,9 @@ struct AnswerSummaryTests {
     report.applications = ["shop"]
     if !hasIncident { report.wrongListings = [] }
     report.findings.append(
-      Report.Finding(
+      Facts.Finding(
         id: "f-minor", rule: Rule.loggedError.rawValue, disposition: .harmless, severity: .notice,
-        nodes: Report.NodeRoles(affected: [InputText(writer)])))
+        nodes: Facts.NodeRoles(affected: [InputText(writer)])))
     #expect(
       answer(report).contains("All nodes were healthy.") == (writer == "shop" && !hasIncident))
   }

@@ -3,14 +3,14 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Charts, sync figures and the page agree with the text")
 struct FigureTests {
-  private func sections(_ report: Report, _ language: Language = .en) -> ReportSections {
+  private func sections(_ report: Facts, _ language: Language = .en) -> Wording {
     var options = RenderOptions()
     options.language = language
-    return ReportSections(report, options)
+    return Wording(report, options)
   }
 
   @Test("what is said about an operation is what its chart shows", arguments: Fixture.all)
@@ -54,7 +54,7 @@ struct FigureTests {
     for language in Language.allCases {
       let sections = sections(fixture.report, language)
       for case .picture(let chart) in sections.incidents.flatMap({ sections.chart(of: $0) }) {
-        #expect(TextChartRenderer.lines(chart).count <= ReportSections.maxIncidentChartLines)
+        #expect(TextChartRenderer.lines(chart).count <= Wording.maxIncidentChartLines)
         #expect(chart.nodes.allSatisfy { !$0.bars.isEmpty })
       }
     }

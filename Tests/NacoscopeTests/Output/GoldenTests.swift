@@ -1,6 +1,6 @@
 import Foundation
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("Fixture reports match their golden files")

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -48,7 +48,7 @@ struct HostileNameTests {
     }
   }
 
-  private func lines(_ report: Report) -> String {
+  private func lines(_ report: Facts) -> String {
     var (feed, text) = (FollowFeed(), "")
     let moment = FollowMoment(of: report, isLast: true)
     _ = feed.update(

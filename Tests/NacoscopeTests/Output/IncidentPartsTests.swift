@@ -3,12 +3,12 @@ import Detectors
 import Foundation
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The impact, cause, timeline and actions of real incidents")
 struct IncidentPartsTests {
-  private func parts(of report: Report) throws -> String {
-    let sections = ReportSections(report, RenderOptions())
+  private func parts(of report: Facts) throws -> String {
+    let sections = Wording(report, RenderOptions())
     let incident = try #require(sections.incidents.first)
     return IncidentChapter(incident: incident, sections: sections).parts(
       level: 2, .init(maxServices: 20)
@@ -19,7 +19,7 @@ struct IncidentPartsTests {
     "The timeline has the start of the cause, the operation, its effect and the recovery",
     arguments: Fixture.all)
   func timeline(_ fixture: Fixture) {
-    let sections = ReportSections(fixture.report, RenderOptions())
+    let sections = Wording(fixture.report, RenderOptions())
     for incident in PostMortem(sections).chapters.map(\.incident) {
       guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
         Issue.record("no timeline")

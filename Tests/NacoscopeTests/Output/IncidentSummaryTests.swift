@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The summaries of the fixtures")
 struct IncidentSummaryTests {
@@ -10,7 +10,7 @@ struct IncidentSummaryTests {
     for language in [Language.en, .zh] {
       var options = RenderOptions()
       options.language = language
-      let sections = ReportSections(fixture.report, options)
+      let sections = Wording(fixture.report, options)
       let grouped = sections.incidents.flatMap(\.tasks) + sections.standingRisks.tasks
       let counts = [grouped, sections.tasks].map {
         Dictionary(grouping: $0, by: \.group).mapValues(\.count)
@@ -27,7 +27,7 @@ struct IncidentSummaryTests {
 
   @Test("the first line does not contradict what follows it", arguments: Fixture.all)
   func firstLine(fixture: Fixture) throws {
-    let sections = ReportSections(fixture.report, RenderOptions())
+    let sections = Wording(fixture.report, RenderOptions())
     var options = RenderOptions()
     options.width = 10_000
     let lines = ShortAnswerText.text(sections, options).split(separator: "\n")
@@ -76,7 +76,7 @@ struct IncidentSummaryTests {
       ),
     ])
   func mainSummary(name: String, phrases: [String]) throws {
-    let sections = ReportSections(Fixture(name).report, RenderOptions())
+    let sections = Wording(Fixture(name).report, RenderOptions())
     let text = IncidentSummary(try #require(sections.incidents.first), sections).text.plainText
     for phrase in phrases { #expect(text.contains(phrase)) }
   }

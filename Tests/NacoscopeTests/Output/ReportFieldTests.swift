@@ -1,6 +1,6 @@
 import Analysis
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("A report holds input only as InputText")
@@ -20,7 +20,7 @@ struct ReportFieldTests {
 
   /// Adds each field whose type has a `String`, as `Type.field`, and descends into the others.
   private func addStringFields(of value: Any, to found: inout Set<String>) {
-    guard !(value is InputText || value is Message || value is Report.Citations) else { return }
+    guard !(value is InputText || value is Message || value is Facts.Citations) else { return }
     let mirror = Mirror(reflecting: value)
     for (label, child) in mirror.children.prefix(mirror.displayStyle == .collection ? 3 : .max) {
       if mirror.displayStyle == .struct, let label, "\(type(of: child))".contains("String") {
@@ -37,8 +37,8 @@ struct ReportFieldTests {
       addStringFields(of: (report, report.evidence.read(["e1"])), to: &found)
     }
     let optionalParts: [Any] = [
-      ClusterStatus(), ClusterStatus.Row(), ClusterStatus.Cell(state: .gone), Report.SkippedInput(),
-      Report.LateRecordSummary(), Report.InputProblem("", Message()),
+      ClusterStatus(), ClusterStatus.Row(), ClusterStatus.Cell(state: .gone), Facts.SkippedInput(),
+      Facts.LateRecordSummary(), Facts.InputProblem("", Message()),
     ]
     for part in optionalParts { addStringFields(of: part, to: &found) }
     #expect(found.sorted() == Self.trusted.split(whereSeparator: \.isWhitespace).map(String.init))

@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Foundation
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("Reports are easy to read for an on-call engineer")

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("Every report on a fixture validates against the schema that ships with the tool")

@@ -1,7 +1,7 @@
 import Analysis
 import Foundation
 import Input
-import Reports
+import Outputs
 
 @testable import Pipeline
 
@@ -29,7 +29,7 @@ struct Analysis {
   }()
 
   /// The report on directories or files, each `[NODE=]PATH`.
-  func report(words: [String]) -> Report {
+  func report(words: [String]) -> Facts {
     var plan = RunOptions()
     plan.sources = words.map { SourceArgument($0) }
     plan.typed = typed
@@ -49,7 +49,7 @@ struct Analysis {
   }
 
   /// Analyses whole directories and returns the report.
-  func report(_ directories: [URL]) -> Report {
+  func report(_ directories: [URL]) -> Facts {
     var analysis = self
     if typed.isEmpty { analysis.typed = directories.map { "fixtures/\($0.lastPathComponent)" } }
     return analysis.report(words: directories.map(\.path))
@@ -69,7 +69,7 @@ extension SourceArgument {
 
 extension JSONReport {
   /// Renders the whole JSON report into one buffer.
-  static func bytes(_ report: Report, _ options: RenderOptions = .init()) -> [UInt8] {
+  static func bytes(_ report: Facts, _ options: RenderOptions = .init()) -> [UInt8] {
     var bytes: [UInt8] = []
     write(report, options) { piece in
       bytes += piece
@@ -79,7 +79,7 @@ extension JSONReport {
   }
 }
 
-extension Report.ByteTotals {
+extension Facts.ByteTotals {
   /// Whether the byte counts of all categories add up to the total.
   var isBalanced: Bool { bytes == parsed + unparsed + separators + cut + skipped + unreadable }
 }

@@ -1,7 +1,7 @@
 import Arguments
 import Foundation
 import Input
-import Reports
+import Outputs
 
 @testable import nacoscope
 
@@ -9,8 +9,8 @@ import Reports
 final class FixtureEngine: PipelineEngine {
   override func analyze(
     _ options: Options, _ processEnvironment: ProcessEnvironment
-  ) throws(UsageError) -> Report {
-    func analyze() throws(UsageError) -> Report { try super.analyze(options, processEnvironment) }
+  ) throws(UsageError) -> Facts {
+    func analyze() throws(UsageError) -> Facts { try super.analyze(options, processEnvironment) }
     // Every option that can change the content of a report is in `rerunArguments`.
     guard options.rerunArguments.isEmpty,
       options.sources.allSatisfy({ $0.location.hasPrefix(Fixture.root.path + "/") })

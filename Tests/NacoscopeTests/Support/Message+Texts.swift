@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 
 // The unredacted texts, for expectations.
 extension Message {

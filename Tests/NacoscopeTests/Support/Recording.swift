@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Foundation
 import Input
-import Reports
+import Outputs
 import Testing
 
 @testable import Pipeline
@@ -18,7 +18,7 @@ enum Recording: Sendable {
   }
 
   /// The report, and the node problems that would be found with only some of the causes.
-  func analysed() throws -> (report: Report, problems: ([NodeCause]) -> [NodeProblem]) {
+  func analysed() throws -> (report: Facts, problems: ([NodeCause]) -> [NodeProblem]) {
     try ScratchDirectory.with { folder in
       let root = try write(to: folder)
       var run = BatchRun(Self.options(for: root), Analysis.patterns)
@@ -30,7 +30,7 @@ enum Recording: Sendable {
   }
 
   /// The report on the logs in `root` as they were at a time of the nodes, such as `2026-11-23 07:21:00`.
-  static func report(of root: URL, until time: String? = nil) -> Report {
+  static func report(of root: URL, until time: String? = nil) -> Facts {
     var options = options(for: root)
     if let time {
       let date = ISO8601DateFormatter().date(from: time.replacing(" ", with: "T") + "Z")

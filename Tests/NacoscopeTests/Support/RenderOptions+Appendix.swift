@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 
 extension RenderOptions {
   static var withAppendix: Self {

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 
 /// What really happened in a fixture's cluster, as recorded from outside it in `truth.jsonl`.
 ///

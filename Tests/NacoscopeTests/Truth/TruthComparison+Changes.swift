@@ -1,7 +1,7 @@
 import Primitives
 import Analysis
 import Detectors
-import Reports
+import Outputs
 
 // The checks of requests and of what became of them.
 extension TruthComparison {
@@ -16,7 +16,7 @@ extension TruthComparison {
   ].map(\.rawValue)
 
   /// Whether the subject is the change's instance, as far as it is named.
-  private func fits(_ subject: Report.Subject, _ change: Truth.Change) -> Bool {
+  private func fits(_ subject: Facts.Subject, _ change: Truth.Change) -> Bool {
     if let service = subject.service, service.unredacted != change.service { return false }
     guard let ip = subject.ip else { return true }
     return subject.port == nil
@@ -24,7 +24,7 @@ extension TruthComparison {
       : subject.address?.unredacted == change.instance
   }
 
-  private func fits(_ operation: Report.Operation, _ change: Truth.Change) -> Bool {
+  private func fits(_ operation: Facts.Operation, _ change: Truth.Change) -> Bool {
     let removals = ["delete", "deregister"]
     let kind = operation.kind.rawValue
     let isSameKind =
@@ -39,7 +39,7 @@ extension TruthComparison {
     truth.changes.filter { $0.http != nil && $0.kind != "register" }
   }
 
-  private func operation(for change: Truth.Change) -> Report.Operation? {
+  private func operation(for change: Truth.Change) -> Facts.Operation? {
     let near = report.operations.filter {
       fits($0, change) && ($0.requestedAt ?? $0.executedAt)?.node.unredacted == change.http?.node
     }
@@ -47,7 +47,7 @@ extension TruthComparison {
   }
 
   /// The findings of these rules that name the change's service or instance, and last into its time.
-  private func findings(_ rules: [String], about change: Truth.Change) -> [Report.Finding] {
+  private func findings(_ rules: [String], about change: Truth.Change) -> [Facts.Finding] {
     let until = truth.successor(of: change)?.began ?? truth.end
     return report.findings.filter {
       rules.contains($0.rule) && ($0.subject.ip ?? $0.subject.service) != nil
@@ -76,7 +76,7 @@ extension TruthComparison {
   }
 
   mutating func checkNoRequestInvented() {
-    let kinds: [Report.Operation.Kind] = [.offline, .online, .delete, .deregister]
+    let kinds: [Facts.Operation.Kind] = [.offline, .online, .delete, .deregister]
     for operation in report.operations
     where kinds.contains(operation.kind) && operation.identified >= .likely {
       judge(

@@ -1,7 +1,7 @@
 import Analysis
 import Primitives
 import Detectors
-import Reports
+import Outputs
 
 /// Compares a report with the truth in one respect.
 struct TruthComparison {
@@ -16,9 +16,9 @@ struct TruthComparison {
   private(set) var mismatches: [String] = []
 
   let truth: Truth
-  let report: Report
+  let report: Facts
 
-  init(_ check: Check, _ report: Report, _ truth: Truth) {
+  init(_ check: Check, _ report: Facts, _ truth: Truth) {
     self.truth = truth
     self.report = report
     switch check {
@@ -45,7 +45,7 @@ struct TruthComparison {
   }
 
   /// Whether an interval of the report, which uses its reference node's clock, comes near one of the truth.
-  func overlaps(_ interval: Report.Interval?, _ from: Int64, _ to: Int64, slackMs: Int64) -> Bool {
+  func overlaps(_ interval: Facts.Interval?, _ from: Int64, _ to: Int64, slackMs: Int64) -> Bool {
     guard let start = interval?.from else { return false }
     let end = interval?.to ?? truth.end
     return start - referenceOffsetMs - slackMs <= to && from <= end - referenceOffsetMs + slackMs
@@ -67,7 +67,7 @@ struct TruthComparison {
   /// Nodes notice the start and the end of a fault by timeouts.
   private static let faultSlackMs: Int64 = 15_000
 
-  private func describes(_ problem: Report.NodeProblem, _ fault: InjectedFault) -> Bool {
+  private func describes(_ problem: Facts.NodeProblem, _ fault: InjectedFault) -> Bool {
     fault.kinds.contains { $0 == problem.kind }
       && Set(problem.nodes.map(\.unredacted)) == fault.nodes
       && overlaps(problem.interval, fault.from, fault.to, slackMs: 0)

@@ -1,10 +1,10 @@
 import Detectors
 import Primitives
 import Analysis
-import Reports
+import Outputs
 import Testing
 
-@testable import Assessing
+@testable import Diagnosis
 
 @Suite("Reports agree with what the clusters really did")
 struct TruthTests {
@@ -80,7 +80,7 @@ struct TruthTests {
   }
 
   /// Introduces the kind of error that the check is meant to find.
-  private func falsify(_ original: Report, for check: Check) -> Report {
+  private func falsify(_ original: Facts, for check: Check) -> Facts {
     func edit<Element>(_ elements: inout [Element], _ change: (inout Element) -> Void) {
       for index in elements.indices { change(&elements[index]) }
     }

@@ -1,25 +1,25 @@
 import Detectors
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Programs hear of each change of a finding once")
 struct FindingFeedTests {
   private static let day: Int64 = 86_400_000
 
-  private func report(_ findings: [Report.Finding], end: Int64 = 1_000) -> Report {
-    var report = Report()
-    (report.findings, report.span) = (findings, Report.Interval(from: 0, to: end))
+  private func report(_ findings: [Facts.Finding], end: Int64 = 1_000) -> Facts {
+    var report = Facts()
+    (report.findings, report.span) = (findings, Facts.Interval(from: 0, to: end))
     return report
   }
 
-  private func finding(_ id: String = "f-1", healed: Bool, to: Int64 = 1_000) -> Report.Finding {
-    Report.Finding(
+  private func finding(_ id: String = "f-1", healed: Bool, to: Int64 = 1_000) -> Facts.Finding {
+    Facts.Finding(
       id: id, rule: "service-empty", severity: .warning,
-      interval: Report.Interval(from: 500, to: to), healed: healed)
+      interval: Facts.Interval(from: 500, to: to), healed: healed)
   }
 
-  private func messages(_ feed: inout FindingFeed, _ report: Report, isLast: Bool = false)
+  private func messages(_ feed: inout FindingFeed, _ report: Facts, isLast: Bool = false)
     -> [String]
   {
     var messages: [String] = []
@@ -82,14 +82,14 @@ struct FindingFeedTests {
     "failed calls are reported when they begin and once with the final count",
     arguments: [true, false])
   func finalCount(heals: Bool) {
-    var (feed, report) = (FindingFeed(), Report())
-    report.nodeProblems = [Report.NodeProblem(id: "d-1", findings: ["f-1"])]
+    var (feed, report) = (FindingFeed(), Facts())
+    report.nodeProblems = [Facts.NodeProblem(id: "d-1", findings: ["f-1"])]
     feed.adopt(report)
     var all: [String] = []
     for (count, healed, isLast) in [
       (2, false, false), (9, false, false), (14, heals, false), (14, heals, true),
     ] {
-      report.findings = [Report.Finding(id: "f-1", healed: healed, calls: .init(count: count))]
+      report.findings = [Facts.Finding(id: "f-1", healed: healed, calls: .init(count: count))]
       all += messages(&feed, report, isLast: isLast)
     }
     #expect(all == ["new f-1 2", heals ? "healed f-1 14" : "worse f-1 14"])

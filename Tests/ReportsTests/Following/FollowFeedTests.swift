@@ -3,20 +3,20 @@ import Analysis
 import Detectors
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 /// A report that a test edits between the updates of a feed; times are seconds after 10:00:00 UTC.
 private struct Scenario {
   var feed = FollowFeed()
-  var report = Report()
+  var report = Facts()
   /// The time of the last line, if the logs have stopped.
   var silentSince: Int64?
   var alerts: [FollowMessage.Alert] = []
 
   init() {
     report.nodes = ["a", "b", "c"].map { name in
-      var (node, log) = (Report.Node(), Report.LogCoverage())
+      var (node, log) = (Facts.Node(), Facts.LogCoverage())
       log.records = 10_000
       (node.id, node.logs) = (InputText(name), [log, log])
       return node
@@ -27,34 +27,34 @@ private struct Scenario {
   static func time(_ seconds: Int64) -> Int64 { 1_779_271_200_000 + seconds * 1_000 }
 
   static func finding(
-    _ id: String, _ rule: Rule, _ severity: Report.Severity = .warning, at start: Int64,
+    _ id: String, _ rule: Rule, _ severity: Severity = .warning, at start: Int64,
     ip: InputText? = nil, healed: Bool? = false
-  ) -> Report.Finding {
-    Report.Finding(
+  ) -> Facts.Finding {
+    Facts.Finding(
       id: id, rule: rule.rawValue, severity: severity, verdict: .proved,
-      subject: Report.Subject(service: ip == nil ? nil : "pay", ip: ip),
-      nodes: Report.NodeRoles(affected: ["b"]),
-      interval: Report.Interval(from: time(start), to: time(start + 2)), healed: healed,
+      subject: Facts.Subject(service: ip == nil ? nil : "pay", ip: ip),
+      nodes: Facts.NodeRoles(affected: ["b"]),
+      interval: Facts.Interval(from: time(start), to: time(start + 2)), healed: healed,
       title: Message("title of \(id)"), advice: [Message("Advice of \(id).")])
   }
 
-  static func raftError(_ id: String, on node: InputText, at start: Int64) -> Report.Finding {
+  static func raftError(_ id: String, on node: InputText, at start: Int64) -> Facts.Finding {
     var error = finding(id, .loggedError, .notice, at: start)
     (error.variant, error.disposition) = ("alipay-jraft.no-peer", .toCheck)
     error.nodes.affected = [node]
     return error
   }
 
-  static func offline(_ number: Int, at start: Int64, isLagging: Bool = false) -> Report.Operation {
-    var effects = ["a", "b", "c"].map { Report.NodeEffect(node: $0, state: .applied) }
+  static func offline(_ number: Int, at start: Int64, isLagging: Bool = false) -> Facts.Operation {
+    var effects = ["a", "b", "c"].map { Facts.NodeEffect(node: $0, state: .applied) }
     if isLagging {
       effects[1].state = .notApplied
-      effects[1].lag = Report.PropagationLag(milliseconds: 8_000, isOver: false, isCertain: true)
+      effects[1].lag = Facts.PropagationLag(milliseconds: 8_000, isOver: false, isCertain: true)
     }
-    return Report.Operation(
+    return Facts.Operation(
       id: "op-\(number)", kind: .offline,
-      subject: Report.Subject(service: "pay", ip: "10.3.0.\(number)"),
-      requestedAt: Report.NodeInterval(node: "a", interval: Report.Interval(from: time(start))),
+      subject: Facts.Subject(service: "pay", ip: "10.3.0.\(number)"),
+      requestedAt: Facts.NodeInterval(node: "a", interval: Facts.Interval(from: time(start))),
       status: 200, effects: effects)
   }
 
@@ -62,9 +62,9 @@ private struct Scenario {
   mutating func cut(_ id: String = "d-1", at start: Int64) {
     report.findings.append(Self.finding("f-\(id)", .raftGroupStuck, .critical, at: start))
     report.nodeProblems.append(
-      Report.NodeProblem(
+      Facts.NodeProblem(
         id: id, kind: .cutOff, nodes: ["b"],
-        interval: Report.Interval(from: Self.time(start), to: Self.time(start + 20)),
+        interval: Facts.Interval(from: Self.time(start), to: Self.time(start + 20)),
         verdict: .proved, title: Message("b cut off"),
         findings: report.findings.filter { $0.healed == false }.map(\.id)))
   }
@@ -192,8 +192,8 @@ struct FollowFeedTests {
   @Test("a task that is older than the report's period is announced as healed") func oldTask() {
     var run = Scenario()
     run.report.unresolvedIssues = [
-      Report.UnresolvedIssue(
-        kind: .empty, isCertain: true, subject: Report.Subject(service: "pay"),
+      Facts.UnresolvedIssue(
+        kind: .empty, isCertain: true, subject: Facts.Subject(service: "pay"),
         since: Scenario.time(10))
     ]
     #expect(run.step(60).count == 1)
@@ -356,7 +356,7 @@ struct FollowFeedTests {
     var run = Scenario()
     run.cut(at: 10)
     run.report.unresolvedIssues = [
-      Report.UnresolvedIssue(
+      Facts.UnresolvedIssue(
         kind: .stillShown, isCertain: true, since: Scenario.time(20), cause: "d-1",
         text: Message("pay is still online"))
     ]
@@ -395,9 +395,9 @@ struct FollowFeedTests {
     #expect(run.step(18) == ["10:00:10 offline 10.3.0.1 (pay): a ✓ b waiting c ✓"])
     run.report.operations[0].id = "op-renamed"
     #expect(run.step(20).isEmpty)
-    run.report.operations[0].effects[1] = Report.NodeEffect(
-      node: "b", state: .applied, interval: Report.Interval(from: Scenario.time(41)),
-      lag: Report.PropagationLag(milliseconds: 31_000, isOver: true, isCertain: true))
+    run.report.operations[0].effects[1] = Facts.NodeEffect(
+      node: "b", state: .applied, interval: Facts.Interval(from: Scenario.time(41)),
+      lag: Facts.PropagationLag(milliseconds: 31_000, isOver: true, isCertain: true))
     #expect(
       run.step(45) == [
         "10:00:41 offline 10.3.0.1 (pay): a ✓ b ✓ after 31 s c ✓ (requested at 10:00:10)"
@@ -479,9 +479,9 @@ struct FollowFeedTests {
     var lines: [String] = []
     for (node, start): (InputText, Int64) in [("a", 10), ("b", 7_000)] {
       run.report.nodeProblems.append(
-        Report.NodeProblem(
+        Facts.NodeProblem(
           id: "d-\(start)", kind: .down, nodes: [node],
-          interval: Report.Interval(from: Scenario.time(start), to: Scenario.time(start + 1)),
+          interval: Facts.Interval(from: Scenario.time(start), to: Scenario.time(start + 1)),
           verdict: .proved, title: Message("\(node.unredacted) is down")))
       lines += run.step(start + 40) + run.step(start + 200)
     }
@@ -542,9 +542,9 @@ struct FollowFeedTests {
     var lines: [String] = []
     for (node, start): (InputText, Int64) in [("a", 100), ("b", 250), ("c", 650)] {
       run.report.nodeProblems.append(
-        Report.NodeProblem(
+        Facts.NodeProblem(
           id: "d-\(start)", kind: .down, nodes: [node],
-          interval: Report.Interval(from: Scenario.time(start)), verdict: .proved,
+          interval: Facts.Interval(from: Scenario.time(start)), verdict: .proved,
           title: Message("a node was shut down"), isOrderly: true, isPlanned: true))
       lines += run.step(start + 10)
       run.heal(at: start + 60)

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The markdown report answers first, proves everything, and is the same in every run")
 struct MarkdownReportTests {
@@ -104,7 +104,7 @@ struct MarkdownReportTests {
 
   @Test("a report without findings says so and names the nodes whose logs are missing")
   func quiet() {
-    var quiet = Report()
+    var quiet = Facts()
     #expect(MarkdownReport.render(quiet).contains("No Nacos server log was recognised"))
     quiet.nodes = [SampleReports.node(1)]
     quiet.operations = [SampleReports.offline()]

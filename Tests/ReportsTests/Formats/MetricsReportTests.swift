@@ -3,11 +3,11 @@ import Primitives
 import Analysis
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Metrics are bounded, and show what is wrong now")
 struct MetricsReportTests {
-  private func series(_ name: String, _ report: Report, _ options: RenderOptions = .init())
+  private func series(_ name: String, _ report: Facts, _ options: RenderOptions = .init())
     -> [String]
   {
     MetricsReport.render(report, options).split(separator: "\n")
@@ -18,25 +18,25 @@ struct MetricsReportTests {
   private func service(_ name: String, listed: Int = 1, disputed: Int = 0) -> InstanceCounts.Service
   {
     .init(
-      subject: Report.Subject(service: InputText(name)), listed: [(InputText("n1"), listed)],
+      subject: Facts.Subject(service: InputText(name)), listed: [(InputText("n1"), listed)],
       disputed: disputed)
   }
 
   @Test("a node problem that goes on is a task, and every severity has a series") func tasks() {
-    var report = Report()
-    report.nodeProblems = [Report.NodeProblem(id: "d1", kind: .down, nodes: ["n1"])]
+    var report = Facts()
+    report.nodeProblems = [Facts.NodeProblem(id: "d1", kind: .down, nodes: ["n1"])]
     #expect(series("open", report) == [" 1"])
     #expect(
       series("tasks", report) == [
         #"{severity="critical"} 0"#, #"{severity="info"} 0"#, #"{severity="notice"} 0"#,
         #"{severity="warning"} 1"#,
       ])
-    report.match([Report.KnownIssue(rule: "down", because: "being replaced")])
+    report.match([Facts.KnownIssue(rule: "down", because: "being replaced")])
     #expect(series("open", report) == [" 0"] && series("known", report) == [" 1"])
   }
 
   @Test("series over the limit are merged, and still cross a threshold") func limit() {
-    var report = Report()
+    var report = Facts()
     let many = (0..<MetricsFile.maxSeries + 3).map { service("s\($0)", listed: 0, disputed: 1) }
     report.instanceCounts = InstanceCounts(
       services: many + [service("z", listed: 9, disputed: 7), service("a", listed: 9)])
@@ -50,16 +50,16 @@ struct MetricsReportTests {
   }
 
   @Test("merged findings keep their severity") func mergedFindings() {
-    var report = Report()
+    var report = Facts()
     report.findings = (0...MetricsFile.maxSeries).map {
-      Report.Finding(rule: "r", severity: .critical, nodes: .init(affected: ["n\($0)"]))
+      Facts.Finding(rule: "r", severity: .critical, nodes: .init(affected: ["n\($0)"]))
     }
     let merged = #"{rule="(other)",severity="critical",nodes="(other)",healed=""} 1"#
     #expect(series("findings", report).contains(merged))
   }
 
   @Test("names are redacted, masked and shortened, and never give a series twice") func names() {
-    var report = Report()
+    var report = Facts()
     let long = String(repeating: "x", count: 300)
     let names = ["a?password=hunter2", "a?password=hunter3", long + "1", long + "2", "10.1.2.3"]
     report.instanceCounts = InstanceCounts(services: names.map { service($0, disputed: 1) })
@@ -71,9 +71,9 @@ struct MetricsReportTests {
   }
 
   @Test("failed calls stop being recent five minutes after the last one") func failedCalls() {
-    var report = Report()
+    var report = Facts()
     report.findings = [(30, 0), (12, 200_000)].map { (count: Int, last: Int64) in
-      Report.Finding(calls: .init(consumer: "web", service: "pay", count: count, last: last))
+      Facts.Finding(calls: .init(consumer: "web", service: "pay", count: count, last: last))
     }
     let labels = #"{consumer="web",service="pay"} "#
     for (end, recent) in [(300_000, 42), (300_001, 12), (500_001, 0)] {
@@ -89,10 +89,10 @@ struct MetricsReportTests {
   }
 
   @Test("the sync delay is that of a current slowdown, and then the usual one") func syncDelay() {
-    var link = Report.SyncStatistics()
+    var link = Facts.SyncStatistics()
     (link.from, link.to, link.count, link.usualMs) = ("a", "b", 10, 4)
     link.degradations = [.init(slowSendAt: 0, delayMs: 7_500), .init(failureAt: 7_500)]
-    var report = Report()
+    var report = Facts()
     report.sync = [link]
     for (end, delay, failures) in [(60_000, "7.5", "1"), (70_000, "0.004", "0")] {
       report.span.to = Int64(end)
@@ -102,9 +102,9 @@ struct MetricsReportTests {
   }
 
   @Test("ages count from the time of writing in follow, else from the end of the logs") func age() {
-    var node = Report.Node()
+    var node = Facts.Node()
     (node.id, node.newest) = ("n1", 1_000)
-    var report = Report()
+    var report = Facts()
     (report.nodes, report.span.to) = ([node], 3_000)
     #expect(series("newest_line_age_seconds", report) == [#"{node="n1"} 2"#])
     #expect(series("updated_timestamp_seconds", report).isEmpty)

@@ -1,4 +1,4 @@
-import Reports
+import Outputs
 import Testing
 
 @Suite("Splitting a stream of JSON reports")

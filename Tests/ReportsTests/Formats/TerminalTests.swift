@@ -1,17 +1,17 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Terminal outputs are aligned, safe, and coloured only when asked")
 struct TerminalTests {
-  private func rows() -> [Report.TraceRow] {
+  private func rows() -> [TraceRow] {
     func row(
       _ after: Int64?, _ written: InputText, _ node: InputText, _ log: InputText, _ en: String,
       _ zh: String,
-      _ evidence: InputText?, _ mark: Report.TraceRow.RowMarker
-    ) -> Report.TraceRow {
-      var row = Report.TraceRow()
+      _ evidence: InputText?, _ mark: TraceRow.RowMarker
+    ) -> TraceRow {
+      var row = TraceRow()
       row.at = after.map { SampleReports.start + $0 }
       row.written = written
       row.node = node

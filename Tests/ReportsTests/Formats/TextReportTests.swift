@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The plain-text report has the Markdown report's content without markup")
 struct TextReportTests {

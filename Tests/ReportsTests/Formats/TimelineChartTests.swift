@@ -4,8 +4,8 @@ import Primitives
 import ProcessSupport
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("The chart shows instance visibility per node, the most important first")
 struct TimelineChartTests {
@@ -14,46 +14,46 @@ struct TimelineChartTests {
   /// A timeline of an instance listed from second 10 until each node's second in `gone` (nil for never).
   private static func timeline(
     _ ip: InputText, _ service: InputText, gone: [Int64?], away: Int64? = nil
-  ) -> Report.Timeline {
-    var timeline = Report.Timeline()
+  ) -> Facts.Timeline {
+    var timeline = Facts.Timeline()
     timeline.subject.ip = ip
     timeline.subject.port = 8080
     timeline.subject.service = service
     timeline.nodes = gone.enumerated().map { place, gone in
       let (from, to) = (begin + 10_000, gone.map { begin + $0 * 1_000 })
       var all = [
-        Report.Timeline.VisibilityPeriod(from: nil, to: from, state: .gone),
-        Report.Timeline.VisibilityPeriod(from: from, to: to, state: .shown),
+        Facts.Timeline.VisibilityPeriod(from: nil, to: from, state: .gone),
+        Facts.Timeline.VisibilityPeriod(from: from, to: to, state: .shown),
       ]
-      if let to { all.append(Report.Timeline.VisibilityPeriod(from: to, to: nil, state: .offline)) }
-      return Report.Timeline.NodeHistory(node: "node\(place + 1)", periods: all)
+      if let to { all.append(Facts.Timeline.VisibilityPeriod(from: to, to: nil, state: .offline)) }
+      return Facts.Timeline.NodeHistory(node: "node\(place + 1)", periods: all)
     }
-    if let away { timeline.removalPeriods = [Report.Interval(from: begin + away * 1_000, to: nil)] }
+    if let away { timeline.removalPeriods = [Facts.Interval(from: begin + away * 1_000, to: nil)] }
     return timeline
   }
 
   private static func operation(
-    _ kind: Report.Operation.Kind, _ node: InputText, at: Int64, _ status: Int
+    _ kind: Facts.Operation.Kind, _ node: InputText, at: Int64, _ status: Int
   )
-    -> Report.Operation
+    -> Facts.Operation
   {
-    var operation = Report.Operation()
+    var operation = Facts.Operation()
     operation.kind = kind
     operation.subject.ip = "10.0.4.1"
     operation.subject.port = 8080
     operation.subject.service = "cut-0"
-    let time = Report.Interval(from: begin + at * 1_000, to: begin + at * 1_000 + 500)
-    operation.requestedAt = Report.NodeInterval(node: node, interval: time)
+    let time = Facts.Interval(from: begin + at * 1_000, to: begin + at * 1_000 + 500)
+    operation.requestedAt = Facts.NodeInterval(node: node, interval: time)
     operation.status = status
     return operation
   }
 
   /// A two-minute report in which node3 is cut off and keeps listing an offline instance.
-  private static func report() -> Report {
-    var report = Report()
-    report.span = Report.Interval(from: begin, to: begin + 120_000)
+  private static func report() -> Facts {
+    var report = Facts()
+    report.span = Facts.Interval(from: begin, to: begin + 120_000)
     report.nodes = (1...3).map { number in
-      var node = Report.Node()
+      var node = Facts.Node()
       node.id = "node\(number)"
       return node
     }
@@ -64,18 +64,18 @@ struct TimelineChartTests {
     report.operations = [
       operation(.offline, "node1", at: 60, 200), operation(.offline, "node2", at: 80, 500),
     ]
-    var cut = Report.NodeProblem()
+    var cut = Facts.NodeProblem()
     cut.kind = .cutOff
     cut.nodes = ["node3"]
-    cut.interval = Report.Interval(from: begin + 55_000, to: begin + 100_000)
+    cut.interval = Facts.Interval(from: begin + 55_000, to: begin + 100_000)
     report.nodeProblems = [cut]
     return report
   }
 
-  private static func lines(_ report: Report, _ language: Language = .en) -> [String] {
+  private static func lines(_ report: Facts, _ language: Language = .en) -> [String] {
     var options = RenderOptions()
     options.language = language
-    let sections = ReportSections(report.withWrongListings, options)
+    let sections = Wording(report.withWrongListings, options)
     return sections.chart(of: sections.report.timelines).map {
       TextChartRenderer.lines($0).map(\.plainText)
     } ?? []
@@ -130,7 +130,7 @@ struct TimelineChartTests {
     (incident.nodeProblems, incident.subjects) = (
       report.nodeProblems, [report.timelines[0].subject]
     )
-    let blocks = ReportSections(report.withWrongListings, RenderOptions()).chart(of: incident)
+    let blocks = Wording(report.withWrongListings, RenderOptions()).chart(of: incident)
     let text = MarkdownReport.render(blocks)
     #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
   }
@@ -208,7 +208,7 @@ struct TimelineChartTests {
   @Test("the table of instances has the state on each node, the last change and the last request")
   func instances() {
     var report = Self.report()
-    var log = Report.LogCoverage()
+    var log = Facts.LogCoverage()
     log.log = "naming-server"
     report.nodes[0].logs = [log]
     for place in report.operations.indices { report.operations[place].by = ("10.9.9.9", "") }

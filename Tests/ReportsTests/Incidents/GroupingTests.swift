@@ -3,24 +3,24 @@ import Primitives
 import Analysis
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("Grouping and ordering of incidents")
 struct GroupingTests {
   private static func finding(
-    _ rule: String, _ severity: Report.Severity, at seconds: Int64, port: Int? = nil,
+    _ rule: String, _ severity: Severity, at seconds: Int64, port: Int? = nil,
     affected: [InputText] = ["node3"], from: InputText? = nil, to: InputText? = nil,
     asked: InputText? = nil
-  ) -> Report.Finding {
-    var finding = Report.Finding()
+  ) -> Facts.Finding {
+    var finding = Facts.Finding()
     finding.rule = rule
     finding.severity = severity
     finding.verdict = .likely
     finding.id = "f-\(rule)-\(port ?? 0)-\(from?.unredacted ?? "")-\(seconds)"
     finding.title = Bilingual(en: "\(rule) of \(port ?? 0)", zh: "\(rule)").message
     finding.text = Bilingual(en: "It was \(rule).", zh: "\(rule)").message
-    finding.interval = Report.Interval(from: seconds * 1_000, to: seconds * 1_000 + 500)
+    finding.interval = Facts.Interval(from: seconds * 1_000, to: seconds * 1_000 + 500)
     if let port {
       finding.subject.ip = "10.0.1.21"
       finding.subject.port = port
@@ -33,9 +33,9 @@ struct GroupingTests {
     return finding
   }
 
-  private static func rules(_ findings: [Report.Finding]) -> [[String]] {
+  private static func rules(_ findings: [Facts.Finding]) -> [[String]] {
     let names = Dictionary(uniqueKeysWithValues: findings.map { ($0.id, $0.rule) })
-    var report = Report()
+    var report = Facts()
     report.findings = findings
     return FindingGrouping.incidents(of: report).map { $0.findings.compactMap { names[$0] } }
   }

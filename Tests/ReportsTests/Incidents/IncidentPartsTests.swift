@@ -3,30 +3,30 @@ import Analysis
 import Detectors
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("The impact, cause, timeline and actions of made incidents")
 struct IncidentPartsTests {
-  private static let instance = Report.Subject(service: "pay", ip: "10.9.0.4", port: 81)
+  private static let instance = Facts.Subject(service: "pay", ip: "10.9.0.4", port: 81)
 
   /// The time so many seconds after 10:00:00 UTC.
   private func at(_ second: Int) -> Int64 { 1_772_445_600_000 + Int64(second) * 1_000 }
 
-  private func sections(_ timelines: [Report.Timeline] = []) -> ReportSections {
-    var report = Report()
-    report.span = Report.Interval(from: at(0), to: at(600))
+  private func sections(_ timelines: [Facts.Timeline] = []) -> Wording {
+    var report = Facts()
+    report.span = Facts.Interval(from: at(0), to: at(600))
     (report.timelines, report.operations) = (
       timelines, timelines.isEmpty ? [] : offline().operations
     )
-    return ReportSections(report.withWrongListings, RenderOptions())
+    return Wording(report.withWrongListings, RenderOptions())
   }
 
   private func texts(_ blocks: [DocumentBlock]) -> [String] {
     blocks.flatMap(\.phrases).map(\.plainText)
   }
 
-  private func items(_ role: Statement.Role, _ incident: Incident, _ sections: ReportSections)
+  private func items(_ role: Statement.Role, _ incident: Incident, _ sections: Wording)
     -> [String]
   {
     var incident = incident
@@ -35,12 +35,12 @@ struct IncidentPartsTests {
     return sections.items(role, of: sections.statements(of: incident)).map(\.plainText)
   }
 
-  private func impact(_ sections: ReportSections) -> [String] {
+  private func impact(_ sections: Wording) -> [String] {
     texts(
       ImpactTable(harm: Harm(sections.report.wrongListings), sections: sections).blocks(maxRows: 5))
   }
 
-  private func rows(_ incident: Incident, _ sections: ReportSections) -> [String] {
+  private func rows(_ incident: Incident, _ sections: Wording) -> [String] {
     guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
       return []
     }
@@ -49,8 +49,8 @@ struct IncidentPartsTests {
 
   /// An offline through "east" at second 20.
   private func offline(isOver: Bool = true) -> Incident {
-    let time = Report.Interval(from: at(20), to: at(20))
-    let operation = Report.Operation(
+    let time = Facts.Interval(from: at(20), to: at(20))
+    let operation = Facts.Operation(
       kind: .offline, subject: Self.instance, requestedAt: .init(node: "east", interval: time),
       status: 200)
     return Incident(
@@ -59,17 +59,17 @@ struct IncidentPartsTests {
   }
 
   /// "east" applies the offline at once; "west" alternates between offline and listed at these seconds.
-  private func history(west changes: [Int]) -> Report.Timeline {
+  private func history(west changes: [Int]) -> Facts.Timeline {
     let nodes = [("east", [21]), ("west", changes)].map { name, seconds in
       let bounds: [Int64?] = [nil] + seconds.map { at($0) } + [nil]
       let periods = (0...seconds.count).map { index in
-        Report.Timeline.VisibilityPeriod(
+        Facts.Timeline.VisibilityPeriod(
           from: bounds[index], to: bounds[index + 1],
           state: index.isMultiple(of: 2) ? .shown : .offline, evidence: ["e1"])
       }
-      return Report.Timeline.NodeHistory(node: InputText(name), periods: periods)
+      return Facts.Timeline.NodeHistory(node: InputText(name), periods: periods)
     }
-    return Report.Timeline(
+    return Facts.Timeline(
       subject: Self.instance, nodes: nodes, removalPeriods: [.init(from: at(20))])
   }
 
@@ -101,7 +101,7 @@ struct IncidentPartsTests {
   @Test("Many pauses fold into the first start and the last recovery")
   func manyProblems() {
     let pauses = (1...40).map { number in
-      Report.NodeProblem(
+      Facts.NodeProblem(
         kind: .paused, nodes: ["n\(number)"],
         interval: .init(from: at(number * 10), to: at(number * 10 + 5)), isOver: true)
     }
@@ -128,12 +128,12 @@ struct IncidentPartsTests {
     arguments: [1, 2, 5, 30], [1, 2, 7])
   func manyTasks(kinds: Int, instances: Int) {
     let issues = (0..<kinds * instances).map { number in
-      Report.UnresolvedIssue(
+      Facts.UnresolvedIssue(
         isCertain: true, subject: Self.instance, nodes: ["node\(number % kinds)"],
         text: .init("Problem \(number % kinds)."), command: "fix \(number);")
     }
     var incident = offline(isOver: false)
-    incident.tasks = issues.map { Report.Task(isCertain: true, source: .open($0)) }
+    incident.tasks = issues.map { Diagnosis.Task(isCertain: true, source: .open($0)) }
     let shown = MarkdownReport.render(actions(incident, sections()))
     #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:81` (`pay`): Problem 0"))
     #expect(issues.allSatisfy { shown.contains($0.text.en) })
@@ -141,11 +141,11 @@ struct IncidentPartsTests {
       shown.contains("--appendix") == (issues.count > 12) && shown.ranges(of: "fix ").count <= 12)
     var options = RenderOptions()
     options.hasAppendix = true
-    let all = MarkdownReport.render(actions(incident, ReportSections(sections().report, options)))
+    let all = MarkdownReport.render(actions(incident, Wording(sections().report, options)))
     #expect(issues.allSatisfy { all.contains($0.command?.unredacted ?? "?") })
   }
 
-  private func actions(_ incident: Incident, _ sections: ReportSections) -> [DocumentBlock] {
+  private func actions(_ incident: Incident, _ sections: Wording) -> [DocumentBlock] {
     IncidentActions(
       incident, followUp: sections.items(.action, of: sections.statements(of: incident)), sections
     ).blocks
@@ -156,13 +156,13 @@ struct IncidentPartsTests {
     var incident = Incident(kind: .other, isOver: false)
     let steps: [(Int, String)] = [(81, "Stop it."), (82, "Stop it."), (83, "Try again.")]
     incident.unresolvedIssues = steps.map { (port: Int, step: String) in
-      Report.UnresolvedIssue(
+      Facts.UnresolvedIssue(
         isCertain: true, subject: .init(service: "pay", ip: "10.9.0.4", port: port),
         since: at(20), text: .init("Port \(port) is still online on all nodes."),
         advice: [.init(step)])
     }
     incident.tasks = incident.unresolvedIssues.map {
-      Report.Task(isCertain: true, source: .open($0))
+      Diagnosis.Task(isCertain: true, source: .open($0))
     }
     #expect(
       texts(self.actions(incident, sections())) == [
@@ -176,10 +176,10 @@ struct IncidentPartsTests {
     var incident = offline(isOver: false)
     incident.tasks = [("pay", "east"), ("cart", "west")].map {
       (service: InputText, node: InputText) in
-      let issue = Report.UnresolvedIssue(
+      let issue = Facts.UnresolvedIssue(
         kind: .empty, subject: .init(service: service), nodes: [node],
         text: .init("\(service.unredacted) is empty."), advice: [.init("Start it.")])
-      return Report.Task(isCertain: false, source: .open(issue))
+      return Diagnosis.Task(isCertain: false, source: .open(issue))
     }
     let actions = texts(self.actions(incident, sections()))
     #expect(actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: Start it."))
@@ -187,7 +187,7 @@ struct IncidentPartsTests {
 
   @Test("A trigger that the summary describes is still named")
   func knownTrigger() {
-    var pause = Report.NodeProblem(
+    var pause = Facts.NodeProblem(
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
     pause.text = .init("west wrote no logs for 5 s.")
     let cause = items(.explanation, Incident(kind: .nodeProblem, nodeProblems: [pause]), sections())
@@ -208,7 +208,7 @@ struct IncidentPartsTests {
 
   @Test("The text of a node problem is stated once, by the highest statement")
   func statedOnce() {
-    var pause = Report.NodeProblem(
+    var pause = Facts.NodeProblem(
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
     pause.text = .init("west wrote no logs for 5 s.")
     let statements = sections().statements(of: Incident(kind: .nodeProblem, nodeProblems: [pause]))

@@ -3,12 +3,12 @@ import Analysis
 import Detectors
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("An incident is one cause with its consequences, and its summary names both")
 struct IncidentTests {
-  private var report = Report()
+  private var report = Facts()
 
   init() {
     report.span = Self.during(-60, 7_200)
@@ -17,18 +17,18 @@ struct IncidentTests {
 
   private static func at(_ second: Int64) -> Int64 { SampleReports.start + second * 1_000 }
 
-  private static func during(_ from: Int64, _ to: Int64) -> Report.Interval {
-    Report.Interval(from: at(from), to: at(to))
+  private static func during(_ from: Int64, _ to: Int64) -> Facts.Interval {
+    Facts.Interval(from: at(from), to: at(to))
   }
 
-  private static func instance(_ service: InputText) -> Report.Subject {
-    Report.Subject(service: service, ip: "172.20.0.9", port: 9000)
+  private static func instance(_ service: InputText) -> Facts.Subject {
+    Facts.Subject(service: service, ip: "172.20.0.9", port: 9000)
   }
 
   private static func problem(_ kind: NodeProblem.Kind, of node: String, at start: Int64)
-    -> Report.NodeProblem
+    -> Facts.NodeProblem
   {
-    Report.NodeProblem(
+    Facts.NodeProblem(
       id: "d-\(start)", kind: kind, nodes: [InputText(node)], interval: during(start, start + 40),
       isOver: true, verdict: .proved,
       title: Message("\(node) was \(kind)"),
@@ -36,17 +36,17 @@ struct IncidentTests {
       wording: ("\(kind)", 7_848), isOrderly: kind == .down)
   }
 
-  private static func finding(_ rule: Rule, _ subject: Report.Subject, at start: Int64)
-    -> Report.Finding
+  private static func finding(_ rule: Rule, _ subject: Facts.Subject, at start: Int64)
+    -> Facts.Finding
   {
-    Report.Finding(
+    Facts.Finding(
       id: "f-\(rule)-\(start)", rule: rule.rawValue, variant: RuleVariant.main.rawValue,
       severity: .warning, verdict: .proved, subject: subject,
       interval: during(start, start + 5), healed: true, title: Message(rule.rawValue))
   }
 
-  private static func offline(_ lag: Report.PropagationLag) -> Report.Operation {
-    Report.Operation(
+  private static func offline(_ lag: Facts.PropagationLag) -> Facts.Operation {
+    Facts.Operation(
       id: "o-1", kind: .offline, subject: instance("cart"),
       requestedAt: .init(node: "node3", interval: during(10, 10)), status: 200,
       effects: [
@@ -56,7 +56,7 @@ struct IncidentTests {
       ])
   }
 
-  private var sections: ReportSections { ReportSections(report, RenderOptions()) }
+  private var sections: Wording { Wording(report, RenderOptions()) }
 
   private func mainSummary() throws -> (title: String, text: String) {
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
@@ -101,7 +101,7 @@ struct IncidentTests {
     (beats.severity, beats.variant) = (.info, RuleVariant.normal.rawValue)
     report.findings.append(beats)
     #expect(try mainSummary().text.contains("Heartbeats were not the cause."))
-    var failed = Report.UnresolvedIssue(
+    var failed = Facts.UnresolvedIssue(
       kind: .stillShown, reason: .failed, subject: Self.instance("mail"), since: Self.at(20))
     (failed.cause, failed.isCertain) = ("d-0", true)
     report.unresolvedIssues = [failed]
@@ -131,7 +131,7 @@ struct IncidentTests {
       problem.minSeverity = .critical
       report.nodeProblems.append(problem)
       report.wrongListings += (0..<harm.instances).map { number in
-        var row = Report.WrongListing(
+        var row = Facts.WrongListing(
           .missing, Self.instance("s\(index)-\(number)"), on: "node2", from: problem.start,
           to: problem.start + harm.seconds * 1_000)
         row.cause = problem.id
@@ -143,8 +143,8 @@ struct IncidentTests {
   @Test("the worst harm leads, and the numbers follow the time through every filter")
   mutating func order() throws {
     addCuts([(1, 30), (5, 20), (0, 0), (3, 30)])
-    func numbers(_ report: Report) -> [Int?] {
-      ReportSections(report, RenderOptions()).incidents.map(\.number)
+    func numbers(_ report: Facts) -> [Int?] {
+      Wording(report, RenderOptions()).incidents.map(\.number)
     }
     #expect(numbers(report) == [2, 4, 1, 3])
     #expect(
@@ -179,7 +179,7 @@ struct IncidentTests {
   @Test("failed clicks on one service are one task")
   mutating func failedClicks() {
     report.unresolvedIssues = (["cart", "mail", "cart"] as [InputText]).enumerated().map {
-      Report.UnresolvedIssue(
+      Facts.UnresolvedIssue(
         reason: .unnamed, subject: .init(service: $1), since: Self.at(Int64($0)),
         operation: "o-\($0)", text: Message("A click failed."))
     }
@@ -228,12 +228,12 @@ struct IncidentTests {
     var options = RenderOptions()
     options.all = true
     func lastLine() -> String {
-      ShortAnswerBuilder(ReportSections(report, options)).happened().last?.statements.last?.text
+      ShortAnswerBuilder(Wording(report, options)).happened().last?.statements.last?.text
         .plainText ?? ""
     }
     #expect(lastLine().hasSuffix(rule == .instanceExpired ? ")." : "use nacoscope status --all."))
     report.timelines = report.findings.map {
-      Report.Timeline(
+      Facts.Timeline(
         subject: $0.subject,
         nodes: [.init(node: "node2", periods: [.init(from: $0.interval.to, state: .gone)])])
     }
@@ -250,7 +250,7 @@ struct IncidentTests {
     "the summary says when a service that a node problem emptied was back",
     arguments: [false, true])
   mutating func refilledService(_ isBack: Bool) throws {
-    report.findings = [Self.finding(.serviceEmpty, Report.Subject(service: "cart"), at: 10)]
+    report.findings = [Self.finding(.serviceEmpty, Facts.Subject(service: "cart"), at: 10)]
     report.findings[0].healed = isBack
     report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
     report.nodeProblems[0].findings = report.findings.map(\.id)
@@ -271,9 +271,9 @@ struct IncidentTests {
     #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock."))
   }
 
-  private static func failedCalls(_ count: Int, at start: Int64) -> Report.Finding {
+  private static func failedCalls(_ count: Int, at start: Int64) -> Facts.Finding {
     var calls = finding(.failedCalls, instance("cart"), at: start)
-    calls.calls = Report.FailedCalls(
+    calls.calls = Facts.FailedCalls(
       consumer: "web", service: "cart", count: count, first: at(start), last: at(start + 5))
     return calls
   }
@@ -307,7 +307,7 @@ struct IncidentTests {
     (report.findings, report.applications) = ([push, error], ["web"])
     #expect(sections.incidents.count == 1)
     #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
-    report.consumers = [Report.Consumer(name: "web", host: "172.20.0.7")]
+    report.consumers = [Facts.Consumer(name: "web", host: "172.20.0.7")]
     #expect(sections.incidents.count == 1)
     report.consumers[0].host = "172.20.0.8"
     #expect(sections.incidents.count == 2)
@@ -316,7 +316,7 @@ struct IncidentTests {
   @Test("each of two incidents names its slow link once")
   mutating func slowLinks() {
     for (peer, start) in [("node2", Int64(0)), ("node3", 3_600)] {
-      var link = Report.SyncStatistics()
+      var link = Facts.SyncStatistics()
       (link.from, link.to, link.usualMs) = ("node1", InputText(peer), 5)
       link.degradations = [SyncDegradation(slowSendAt: Self.at(start + 5), delayMs: 900)]
       report.sync.append(link)
@@ -423,11 +423,11 @@ struct IncidentTests {
   mutating func hostLeft() throws {
     report.timelines = ["cart", "mail", "stock"].map { service in
       let back = service == "mail" ? nil : Self.at(80)
-      let periods: [Report.Timeline.VisibilityPeriod] = [
+      let periods: [Facts.Timeline.VisibilityPeriod] = [
         .init(to: Self.at(50), state: .shown),
         .init(from: Self.at(50), to: back, state: .gone, evidence: ["e1"]),
       ]
-      return Report.Timeline(
+      return Facts.Timeline(
         subject: Self.instance(InputText(service)),
         nodes: [
           .init(

@@ -1,24 +1,24 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("A known finding removes only its own tasks")
 struct KnownIssueTests {
   @Test("other services at the same address keep theirs")
   func sameAddress() {
-    var report = Report()
+    var report = Facts()
     report.findings = [SampleReports.undone()]
     var subjects = Array(repeating: SampleReports.subject(), count: 4)
     subjects[1].service = "other"
     subjects[2].group = "other"
     subjects[3].namespace = "other"
     report.unresolvedIssues = subjects.map { subject in
-      var issue = Report.UnresolvedIssue()
+      var issue = Facts.UnresolvedIssue()
       issue.subject = subject
       return issue
     }
-    report.match([Report.KnownIssue(rule: report.findings[0].rule, because: "a test")])
+    report.match([Facts.KnownIssue(rule: report.findings[0].rule, because: "a test")])
     #expect(report.withoutKnown.unresolvedIssues.map(\.subject) == Array(subjects[1...]))
   }
 }

@@ -4,19 +4,19 @@ import Input
 import Primitives
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("The incident report has a chapter for each incident, and loses no task")
 struct PostMortemTests {
   /// A report with unrelated errors that began an hour apart and are all still open.
-  private static func report(errors count: Int) -> Report {
-    var report = Report()
+  private static func report(errors count: Int) -> Facts {
+    var report = Facts()
     let end = SampleReports.start + Int64(max(10, count + 1)) * 3_600_000
     report.nodes = (1...count).map { SampleReports.node($0) }
-    report.span = Report.Interval(from: SampleReports.start, to: end)
+    report.span = Facts.Interval(from: SampleReports.start, to: end)
     report.findings = (1...count).map { number in
-      var error = Report.Finding()
+      var error = Facts.Finding()
       error.id = "f-\(number)"
       error.rule = Rule.loggedError.rawValue
       error.variant = "disk-\(number)"
@@ -25,7 +25,7 @@ struct PostMortemTests {
       error.verdict = .proved
       error.healed = false
       error.nodes.affected = ["node\(number)"]
-      error.interval = Report.Interval(
+      error.interval = Facts.Interval(
         from: SampleReports.start + Int64(number) * 3_600_000, to: end)
       error.title = Message("Disk \(number) is full")
       error.advice = [Message("Free disk \(number).")]
@@ -34,7 +34,7 @@ struct PostMortemTests {
     return report
   }
 
-  private static func body(_ report: Report) -> [Substring] {
+  private static func body(_ report: Facts) -> [Substring] {
     MarkdownReport.render(report).split(separator: "\n").prefix { $0 != "## Appendix" }
   }
 
@@ -56,7 +56,7 @@ struct PostMortemTests {
     var report = Self.report(errors: 2)
     report.findings[1].advice = report.findings[0].advice
     if isSameNode { report.findings[1].nodes = report.findings[0].nodes }
-    let answer = ShortAnswer(ReportSections(report, RenderOptions()))
+    let answer = ShortAnswer(Wording(report, RenderOptions()))
     #expect(answer.verdict.headline.plainText.hasPrefix(isSameNode ? "1 thing " : "2 things "))
     #expect(answer.parts[0].entries.flatMap { $0.texts(.harm) }.count == 2)
   }
@@ -87,7 +87,7 @@ struct PostMortemTests {
     long.findings[0].title = Message(String(repeating: "磁盘 ", count: 2_000))
     var options = RenderOptions()
     options.language = language
-    for report in [Report(), Self.report(errors: 2), long] {
+    for report in [Facts(), Self.report(errors: 2), long] {
       for text in [MarkdownReport.render(report, options), TextReport.render(report, options)] {
         #expect(ToolOutputKind(head: Array(text.utf8).prefix(ToolOutputKind.headCount)) == .report)
       }

@@ -1,7 +1,6 @@
-import Messages
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Splitting formatted text into sentences")
 struct SentencesTests {

@@ -3,12 +3,12 @@ import Analysis
 import Detectors
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("Faults that are minutes apart are separate incidents, titled by their cause")
 struct SeparateFaultsTests {
-  private var report = Report()
+  private var report = Facts()
 
   init() {
     report.span = Self.during(-60, 7_200)
@@ -16,15 +16,15 @@ struct SeparateFaultsTests {
     for index in report.nodes.indices { report.nodes[index].version = ("2.5.1", "banner") }
   }
 
-  private static func during(_ from: Int64, _ to: Int64) -> Report.Interval {
-    Report.Interval(from: SampleReports.start + from * 1_000, to: SampleReports.start + to * 1_000)
+  private static func during(_ from: Int64, _ to: Int64) -> Facts.Interval {
+    Facts.Interval(from: SampleReports.start + from * 1_000, to: SampleReports.start + to * 1_000)
   }
 
   /// Adds a problem of node2, with one finding of its own.
   private mutating func add(_ kind: NodeProblem.Kind, _ from: Int64, _ to: Int64) {
     let id = add(.memberFlapping, host: nil, from, to)
     report.nodeProblems.append(
-      Report.NodeProblem(
+      Facts.NodeProblem(
         id: "d-\(from)", kind: kind, nodes: ["node2"], interval: Self.during(from, to),
         isOver: true, verdict: .proved, title: Message("node2 was \(kind.rawValue)"),
         findings: [id]))
@@ -32,20 +32,20 @@ struct SeparateFaultsTests {
 
   @discardableResult
   private mutating func add(_ rule: Rule, host: Int?, _ from: Int64, _ to: Int64) -> String {
-    let subject = host.map { Report.Subject(service: "pay", ip: "10.0.0.\($0)") }
+    let subject = host.map { Facts.Subject(service: "pay", ip: "10.0.0.\($0)") }
     let id = "f-\(report.findings.count)"
     report.findings.append(
-      Report.Finding(
+      Facts.Finding(
         id: id, rule: rule.rawValue, severity: .critical, verdict: .proved,
-        subject: subject ?? Report.Subject(), nodes: Report.NodeRoles(affected: ["node2"]),
+        subject: subject ?? Facts.Subject(), nodes: Facts.NodeRoles(affected: ["node2"]),
         interval: Self.during(from, to), healed: true, title: Message(rule.rawValue)))
     return id
   }
 
-  private var groups: [Report.FindingGroup] { FindingGrouping.incidents(of: report) }
+  private var groups: [Facts.FindingGroup] { FindingGrouping.incidents(of: report) }
 
   private var titles: [String] {
-    let sections = ReportSections(report, RenderOptions())
+    let sections = Wording(report, RenderOptions())
     return sections.incidents.map { IncidentSummary($0, sections).title.plainText }.sorted()
   }
 

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("JSON is written in order, byte for byte, and read strictly")
 struct JsonTests {

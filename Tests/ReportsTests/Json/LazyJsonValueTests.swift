@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Lazy JSON parsing")
 struct LazyJSONValueTests {

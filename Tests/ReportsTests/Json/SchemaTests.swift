@@ -5,8 +5,8 @@ import Foundation
 import ProcessSupport
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("Every JSON report validates against the schema that ships with it")
 struct SchemaTests {
@@ -32,7 +32,7 @@ struct SchemaTests {
     var masked = RenderOptions()
     masked.mask = AddressMask()
     var reports = [
-      "empty": JSONReport.render(Report()), "full": JSONReport.render(SampleReports.full()),
+      "empty": JSONReport.render(Facts()), "full": JSONReport.render(SampleReports.full()),
       "masked": JSONReport.render(SampleReports.full(), masked),
       "extreme": JSONReport.render(extreme()),
     ]
@@ -55,24 +55,24 @@ struct SchemaTests {
   }
 
   /// A report with times outside the RFC 3339 range and every enumerated value.
-  private func extreme() -> Report {
+  private func extreme() -> Facts {
     var report = SampleReports.full()
-    report.span = Report.Interval(from: Int64.min / 4, to: Int64.max / 4)
-    report.findings = Report.Severity.allCases.flatMap { severity in
-      [Report.Verdict.proved, .likely, .possible, .ruledOut, .notEvaluable].map { verdict in
+    report.span = Facts.Interval(from: Int64.min / 4, to: Int64.max / 4)
+    report.findings = Severity.allCases.flatMap { severity in
+      [Certainty.proved, .likely, .possible, .ruledOut, .notEvaluable].map { verdict in
         var finding = SampleReports.undone()
         finding.severity = severity
         finding.verdict = verdict
-        finding.interval = Report.Interval()
+        finding.interval = Facts.Interval()
         finding.healed = nil
-        finding.calls = Report.FailedCalls(
+        finding.calls = Facts.FailedCalls(
           stages: FailedCalls.Cause.allCases.map { .init(cause: $0, milliseconds: 9_000) })
         return finding
       }
     }
     report.operations = [
       .offline, .online, .register, .deregister, .delete, .update, .write, .beatStop, .expire,
-    ].map { (kind: Report.Operation.Kind) in
+    ].map { (kind: Facts.Operation.Kind) in
       var operation = SampleReports.deregistration()
       operation.kind = kind
       operation.via = nil
@@ -84,7 +84,7 @@ struct SchemaTests {
       }
       return operation
     }
-    report.timelines = [SampleReports.timeline(), Report.Timeline()]
+    report.timelines = [SampleReports.timeline(), Facts.Timeline()]
     report.nodes[0].version = nil
     report.nodes[0].clock = nil
     return report
@@ -119,7 +119,7 @@ struct SchemaTests {
 
 extension JSONReport {
   /// The report as text.
-  static func render(_ report: Report, _ options: RenderOptions = RenderOptions()) -> String {
+  static func render(_ report: Facts, _ options: RenderOptions = RenderOptions()) -> String {
     String(decoding: bytes(report, options), as: UTF8.self)
   }
 }

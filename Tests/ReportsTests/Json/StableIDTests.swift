@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Ids")
 struct StableIDTests {
@@ -21,6 +21,6 @@ struct StableIDTests {
 
   @Test("An evidence id is the number after an e", arguments: [0, 1, 9, 10, 100_000])
   func evidence(number: Int) {
-    #expect(Report.Evidence.id(number) == "e\(number)")
+    #expect(Facts.Evidence.id(number) == "e\(number)")
   }
 }

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Escaping makes text safe for one syntax and leaves it readable")
 struct EscapingTests {

@@ -2,7 +2,7 @@ import Primitives
 import Sweeps
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Hostile text is escaped in every output")
 struct HostileTests {
@@ -84,7 +84,7 @@ struct HostileTests {
       expectNoInvisible(text)
       #expect(text.utf8.count { $0 == 0x0A } <= 2)
     }
-    var row = Report.TraceRow()
+    var row = TraceRow()
     row.at = SampleReports.start
     let input = InputText(hostile)
     (row.written, row.node, row.log, row.evidence) = (input, input, input, input)

@@ -2,7 +2,7 @@ import Primitives
 import Sweeps
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Masked addresses have one pseudonym each, the same in every output")
 struct MaskTests {
@@ -105,7 +105,7 @@ struct MaskTests {
 
   @Test("nodes and applications that are named by their address are masked everywhere")
   func namedByAddress() {
-    var report = Report()
+    var report = Facts()
     report.nodes = [SampleReports.node(1)]
     report.nodes[0].logs[0].log = LogKind.client.name
     report.starting = [("10.9.8.5", 0)]

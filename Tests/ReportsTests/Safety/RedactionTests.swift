@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Every writer redacts secrets")
 struct RedactionTests {
@@ -9,7 +9,7 @@ struct RedactionTests {
   func writers() {
     let report = HostileTexts.texts("?accessToken=S3CRET&x=1")
     var options = RenderOptions()
-    var row = Report.TraceRow()
+    var row = TraceRow()
     row.says = Bilingual(en: "token=S3CRET", zh: "token=S3CRET").message
     row.evidence = "password=S3CRET"
     func outputs() -> [String] {

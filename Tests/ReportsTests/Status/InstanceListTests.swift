@@ -4,7 +4,7 @@ import Detectors
 import Input
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Instance lists as input")
 struct InstanceListTests {
@@ -30,9 +30,9 @@ struct InstanceListTests {
   private static let (short, long) = (list([1]), list([1, 2]))
 
   private func report(_ text: String, logged: ClusterStatus? = nil, until: Int64? = nil) throws
-    -> Report
+    -> Facts
   {
-    var report = Report()
+    var report = Facts()
     report.status = logged
     report.merge(
       [try #require(HTTPTranscript(Array(text.utf8)))], until: until)
@@ -41,7 +41,7 @@ struct InstanceListTests {
   }
 
   /// The states of 10.8.1.2, in the order of the nodes.
-  private func states(_ report: Report) -> [ListingState] {
+  private func states(_ report: Facts) -> [ListingState] {
     let row = report.status?.instances.first { $0.subject.ip == "10.8.1.2" }
     return report.status?.nodes.compactMap { row?.nodes[$0]?.state } ?? []
   }
@@ -130,7 +130,7 @@ struct InstanceListTests {
   @Test("A list overrides the logs only if it is newer than their last change")
   func besideLogs() throws {
     var row = ClusterStatus.Row()
-    row.subject = Report.Subject(namespace: "dev", group: "G", service: "pay", ip: "10.8.1.2")
+    row.subject = Facts.Subject(namespace: "dev", group: "G", service: "pay", ip: "10.8.1.2")
     row.nodes = ["n1:8848": .init(state: .offline, since: Self.changed, isInferred: true)]
     var logged = ClusterStatus()
     (logged.nodes, logged.instances, logged.at) = (["n1:8848"], [row], Self.changed + 60_000)
@@ -152,7 +152,7 @@ struct InstanceListTests {
   @Test("A saved v3 list settles an unknown state, unless a write may have followed it")
   func unknownState() throws {
     var row = ClusterStatus.Row()
-    row.subject = Report.Subject(group: "G", service: "pay", ip: "10.8.1.2")
+    row.subject = Facts.Subject(group: "G", service: "pay", ip: "10.8.1.2")
     var logged = ClusterStatus()
     logged.instances = [row]
     let saved = #"{"code":0,"data":[\#(Self.item(1))]}"#
@@ -161,9 +161,9 @@ struct InstanceListTests {
     logged.instances[0].subject.cluster = "DEFAULT"
     #expect(states(try report(saved, logged: logged)) == [.hidden])
 
-    var clicked = Report()
+    var clicked = Facts()
     clicked.status = logged
-    let later = Report.Interval(from: Self.changed + 5_000, to: Self.changed + 5_100)
+    let later = Facts.Interval(from: Self.changed + 5_000, to: Self.changed + 5_100)
     clicked.operations = [.init(kind: .write, requestedAt: .init(node: "n1", interval: later))]
     clicked.merge(
       [try #require(HTTPTranscript(Array(Self.short.utf8)))], until: nil)
@@ -175,8 +175,8 @@ struct InstanceListTests {
 
   @Test("Lists name the instance of a logged lag instead of adding a second task")
   func loggedLag() throws {
-    var report = Report()
-    let service = Report.Subject(group: "G", service: "pay")
+    var report = Facts()
+    let service = Facts.Subject(group: "G", service: "pay")
     report.unresolvedIssues = [.init(reason: .neverArrived, subject: service, nodes: ["#2"])]
     report.merge(
       [try #require(HTTPTranscript(Array((Self.short + Self.long).utf8)))], until: nil)
@@ -205,7 +205,7 @@ struct InstanceListTests {
     "The list command follows the context path and login, and has no shell syntax from the input")
   func command() {
     let command = InstanceListCommand(contextPath: "/disco", needsLogin: true)
-      .text(for: Report.Subject(service: "a'b"), addresses: ["$(id)", "n1"])
+      .text(for: Facts.Subject(service: "a'b"), addresses: ["$(id)", "n1"])
     #expect(
       command.hasPrefix(
         "curl -si 'http://n1:8848/disco/v1/ns/instance/list?serviceName=a%27b&accessToken=***'"))

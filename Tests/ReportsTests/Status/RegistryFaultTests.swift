@@ -3,8 +3,8 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 /// Five members that `follow` asks every 15 s, without any log.
 private struct AskedCluster {
@@ -29,8 +29,8 @@ private struct AskedCluster {
     "nacos-\(member).nacos-headless.default.svc.cluster.local:8848"
   }
 
-  var report: Report {
-    var report = Report()
+  var report: Facts {
+    var report = Facts()
     report.merge(registry, withFindings: true)
     return report
   }

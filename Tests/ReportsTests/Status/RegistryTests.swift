@@ -3,7 +3,7 @@ import Analysis
 import Detectors
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("What successive answers of the members prove")
 struct RegistryTests {
@@ -43,8 +43,8 @@ struct RegistryTests {
       of: nil, during: time...time, .init(differenceMs: 5_000, faultMs: 30_000, healthMs: 30_000))
   }
 
-  private func report(_ registry: Registry) -> Report {
-    var report = Report()
+  private func report(_ registry: Registry) -> Facts {
+    var report = Facts()
     report.status = ClusterStatus()
     report.merge(registry, withFindings: true)
     return report

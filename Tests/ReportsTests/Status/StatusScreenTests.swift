@@ -3,7 +3,7 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The screen of status --watch")
 struct StatusScreenTests {
@@ -14,27 +14,27 @@ struct StatusScreenTests {
   /// A cluster whose instances were taken offline a second apart; with `lags`, the last node missed the oldest offline.
   private func report(
     nodes: Int = 3, instances: Int = 1, service: String = "billing", lags: Bool = true
-  ) -> Report {
-    var (report, status, log) = (Report(), ClusterStatus(), Report.LogCoverage())
-    report.span = Report.Interval(from: Self.end - 3 * CivilCalendar.day, to: Self.end)
+  ) -> Facts {
+    var (report, status, log) = (Facts(), ClusterStatus(), Facts.LogCoverage())
+    report.span = Facts.Interval(from: Self.end - 3 * CivilCalendar.day, to: Self.end)
     (log.log, log.records, log.span) = ("naming-server", 500, report.span)
     (status.at, status.nodes) = (Self.end, (1...nodes).map { "nacos-\($0)" })
     report.nodes = status.nodes.map { name in
-      var node = Report.Node()
+      var node = Facts.Node()
       (node.id, node.logs) = (name, [log])
       return node
     }
     for number in 1...instances {
       var row = ClusterStatus.Row()
-      row.subject = Report.Subject(service: InputText(service), ip: "10.4.0.\(number)", port: 9000)
+      row.subject = Facts.Subject(service: InputText(service), ip: "10.4.0.\(number)", port: 9000)
       let at = Self.end - 20_000 - Int64(number) * 1_000
       row.lastChange = .init(at: at, kind: .offline, sender: "10.4.9.9", node: "nacos-1")
-      var operation = Report.Operation(id: "o\(number)", kind: .offline, subject: row.subject)
+      var operation = Facts.Operation(id: "o\(number)", kind: .offline, subject: row.subject)
       operation.executedAt = .init(node: "nacos-1", interval: .init(from: at, to: at))
       for name in status.nodes {
         let isLate = lags && number == instances && name == status.nodes.last
         row.nodes[name] = .init(state: isLate ? .online : .offline)
-        let lag = Report.PropagationLag(milliseconds: Self.end - at, isOver: false, isCertain: true)
+        let lag = Facts.PropagationLag(milliseconds: Self.end - at, isOver: false, isCertain: true)
         operation.effects.append(
           isLate
             ? .init(node: name, state: .notApplied, lag: lag)
@@ -48,12 +48,12 @@ struct StatusScreenTests {
     return report
   }
 
-  private var issue: Report.UnresolvedIssue {
+  private var issue: Facts.UnresolvedIssue {
     .init(kind: .empty, isCertain: true, text: .init("It is empty."), advice: [.init("Start it.")])
   }
 
   private func lines(
-    _ report: Report, _ context: StatusScreen.Context = fresh, query: StatusQuery = .init(),
+    _ report: Facts, _ context: StatusScreen.Context = fresh, query: StatusQuery = .init(),
     options: RenderOptions = .init()
   ) -> [String] {
     StatusScreen(report, query, options).lines(columns: 80, rows: 24, context)
@@ -108,7 +108,7 @@ struct StatusScreenTests {
     #expect(lines.contains { $0.contains("nacos-7 waiting") })
   }
 
-  private func context(after keys: [StatusScreen.Key], on report: Report) -> StatusScreen.Context {
+  private func context(after keys: [StatusScreen.Key], on report: Facts) -> StatusScreen.Context {
     let screen = StatusScreen(report, StatusQuery(), RenderOptions())
     return keys.reduce(into: Self.fresh) {
       $0.position = screen.position(after: $1, columns: 80, rows: 24, $0)
@@ -135,7 +135,7 @@ struct StatusScreenTests {
     report.unresolvedIssues = (1...30).map { number in
       var issue = issue
       (issue.kind, issue.nodes) = (.stillShown, ["nacos-\(1 + number % 2)"])
-      issue.subject = Report.Subject(service: "billing", ip: "10.4.0.\(number)", port: 9000)
+      issue.subject = Facts.Subject(service: "billing", ip: "10.4.0.\(number)", port: 9000)
       return issue
     }
     let line = "To do: 30 instances are wrongly listed on nacos-1, nacos-2: billing"
@@ -153,7 +153,7 @@ struct StatusScreenTests {
   private func lines(typing text: String, then keys: [StatusScreen.Key] = []) -> [String] {
     let report = report(instances: 40)
     var online = ClusterStatus.Row()
-    online.subject = Report.Subject(service: "Quotes", ip: "10.4.1.1", port: 9000)
+    online.subject = Facts.Subject(service: "Quotes", ip: "10.4.1.1", port: 9000)
     let all = (report.status?.instances ?? []) + [online]
     var screen = StatusScreen(report, StatusQuery(), RenderOptions(), allInstances: all)
     var context = Self.fresh
@@ -219,7 +219,7 @@ struct StatusScreenTests {
 
   @Test("a link counts as failing only while it fails", arguments: [(2, "failing"), (90, "4 ms")])
   func copies(secondsAgo: Int64, text: String) {
-    var (report, link) = (report(lags: false), Report.SyncStatistics())
+    var (report, link) = (report(lags: false), Facts.SyncStatistics())
     (link.from, link.to, link.count, link.usualMs) = ("nacos-1", "nacos-2", 9, 4)
     link.degradations = [SyncDegradation(failureAt: Self.end - secondsAgo * 1_000)]
     report.sync = [link]

@@ -4,7 +4,7 @@ import Input
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("status passes an expectation only without doubt")
 struct StatusVerdictTests {
@@ -15,7 +15,7 @@ struct StatusVerdictTests {
     _ states: [ListingState], port: Int? = 9000, consumer: ListingState? = nil
   ) -> ClusterStatus.Row {
     var row = ClusterStatus.Row()
-    row.subject = Report.Subject(service: "billing", ip: "10.4.0.7", port: port)
+    row.subject = Facts.Subject(service: "billing", ip: "10.4.0.7", port: port)
     for (name, state) in zip(["east", "west"], states) {
       row.nodes[InputText(name)] = .init(state: state, since: Self.end - 10_000)
     }
@@ -23,16 +23,16 @@ struct StatusVerdictTests {
     return row
   }
 
-  private func report(_ rows: ClusterStatus.Row...) -> Report {
+  private func report(_ rows: ClusterStatus.Row...) -> Facts {
     var status = ClusterStatus()
     (status.at, status.nodes, status.instances) = (Self.end, ["east", "west"], rows)
     status.areMembersKnown = true
-    var log = Report.LogCoverage()
+    var log = Facts.LogCoverage()
     (log.log, log.records) = ("naming-server", 500)
-    var report = Report()
+    var report = Facts()
     report.status = status
     report.nodes = status.nodes.map { name in
-      var node = Report.Node()
+      var node = Facts.Node()
       (node.id, node.logs) = (name, [log])
       return node
     }
@@ -40,7 +40,7 @@ struct StatusVerdictTests {
   }
 
   private func verdict(
-    _ report: Report, _ goal: StatusExpectation.Goal = .offline,
+    _ report: Facts, _ goal: StatusExpectation.Goal = .offline,
     of address: InputText = "10.4.0.7:9000", settleMs: Int64 = 0
   ) -> StatusVerdict {
     StatusVerdict(
@@ -62,7 +62,7 @@ struct StatusVerdictTests {
 
   @Test("incomplete input never passes, but a listing is still reported")
   func doubts() {
-    let defects: [(inout Report) -> Void] = [
+    let defects: [(inout Facts) -> Void] = [
       { $0.status?.membersWithoutLogs = ["10.4.9.3:8848"] }, { $0.shutdown = Self.end },
       { $0.inputProblems = [.init("west/naming-push.log", Message("unreadable"))] },
       { $0.nodes = [] }, { $0.status?.areMembersKnown = false },
@@ -105,7 +105,7 @@ struct StatusVerdictTests {
 
   @Test("without an expectation, a disagreement fails and a filter must match")
   func agreement() {
-    func outcome(_ report: Report) -> StatusVerdict.Outcome {
+    func outcome(_ report: Facts) -> StatusVerdict.Outcome {
       StatusVerdict(report, StatusQuery(service: "billing"), expecting: nil).outcome
     }
     #expect(outcome(report(row([.offline, .gone], consumer: .hidden))) == .yes)

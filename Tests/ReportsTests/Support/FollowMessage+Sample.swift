@@ -1,8 +1,8 @@
-@testable import Reports
+@testable import Outputs
 
 extension FollowMessage {
   /// The message about a finding that stands alone.
-  init(_ finding: Report.Finding, _ kind: IncidentChange.Kind = .new, of report: Report = Report())
+  init(_ finding: Facts.Finding, _ kind: IncidentChange.Kind = .new, of report: Facts = Facts())
   {
     let source = Source(report)
     source.citedIDs = finding.evidence

@@ -2,7 +2,7 @@ import Detectors
 import Analysis
 import Primitives
 
-@testable import Reports
+@testable import Outputs
 
 /// Injection strings, and reports that contain them in every text field.
 enum HostileTexts {
@@ -46,7 +46,7 @@ enum HostileTexts {
   /// The sample report with `hostile` in every field that may come from a log.
   ///
   /// Ids and enumerated values are kept, so that the report still matches the schema.
-  static func texts(_ hostile: String) -> Report {
+  static func texts(_ hostile: String) -> Facts {
     let (text, says) = (InputText(hostile), Message(hostile))
     var report = SampleReports.full()
     report.arguments.update { $0 = text }
@@ -87,18 +87,18 @@ enum HostileTexts {
     report.listCommand.contextPath = text
     var records = report.evidence.all
     records.update { ($0.node, $0.file, $0.text) = (text, text, text) }
-    report.evidence = Report.Citations(records)
+    report.evidence = Facts.Citations(records)
     return report
   }
 
-  private static func subject(_ text: InputText) -> Report.Subject {
-    Report.Subject(
+  private static func subject(_ text: InputText) -> Facts.Subject {
+    Facts.Subject(
       namespace: text, group: text, service: text, cluster: text, ip: text, port: 8080,
       ephemeral: true)
   }
 
   /// The sample report with `hostile` also in kinds, rules, states, log names, keys and timestamps.
-  static func everything(_ hostile: String) -> Report {
+  static func everything(_ hostile: String) -> Facts {
     var report = texts(hostile)
     report.tool.version = hostile
     report.tool.pcre2 = hostile
@@ -113,7 +113,7 @@ enum HostileTexts {
       for j in report.operations[i].effects.indices {
         report.operations[i].effects[j].basis = hostile
       }
-      var candidate = Report.OperationCandidate()
+      var candidate = Facts.OperationCandidate()
       candidate.subject = report.operations[i].subject
       report.operations[i].candidates = [candidate]
     }
@@ -138,7 +138,7 @@ enum HostileTexts {
       records[i].sha256 = hostile
       records[i].member = InputText(hostile)
     }
-    report.evidence = Report.Citations(records)
+    report.evidence = Facts.Citations(records)
     return report
   }
 }

@@ -1,10 +1,10 @@
-import Assessing
+import Diagnosis
 import Detectors
 import Primitives
 
-@testable import Reports
+@testable import Outputs
 
-extension Report {
+extension Facts {
   /// Gives each hand-made finding about an instance the row that it reports.
   mutating func addRowsOfFindings() {
     wrongListings = findings.filter { $0.subject.ip != nil }.map { one in
@@ -18,7 +18,7 @@ extension Report {
   }
 
   /// The hand-made report with a row for each period in which its timelines show a removed instance.
-  var withWrongListings: Report {
+  var withWrongListings: Facts {
     var copy = self
     copy.wrongListings = timelines.flatMap { timeline in
       timeline.nodes.flatMap { history in

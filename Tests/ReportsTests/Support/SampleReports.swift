@@ -2,8 +2,8 @@ import Primitives
 import Analysis
 import Detectors
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 /// Reports made by hand from what servers of 2.3.2 logged: a deregistration on node1 that a
 /// stale node3 undid on node2.
@@ -11,8 +11,8 @@ enum SampleReports {
   /// 2026-11-22T22:09:39.767Z: the deregistration.
   static let start: Int64 = 1_795_385_379_767
 
-  static func subject() -> Report.Subject {
-    var subject = Report.Subject()
+  static func subject() -> Facts.Subject {
+    var subject = Facts.Subject()
     subject.namespace = "public"
     subject.group = "DEFAULT_GROUP"
     subject.service = "slow-4"
@@ -23,14 +23,14 @@ enum SampleReports {
     return subject
   }
 
-  static func full() -> Report {
-    var report = Report()
+  static func full() -> Facts {
+    var report = Facts()
     report.tool.version = "0.1.0"
     report.tool.pcre2 = "10.42"
     report.tool.patterns = String(repeating: "ab", count: 32)
-    report.span = Report.Interval(from: start - 60_000, to: start + 60_000)
+    report.span = Facts.Interval(from: start - 60_000, to: start + 60_000)
     report.nodes = (1...3).map { node($0) }
-    report.evidence = Report.Citations(evidence())
+    report.evidence = Facts.Citations(evidence())
     report.operations = [deregistration(), offline()]
     report.uncited = [.register: 7, .beatStop: 2]
     report.findings = [undone(), syncFailed(), harmlessBeat()]
@@ -48,25 +48,25 @@ enum SampleReports {
   }
 
   /// The timeline of the deregistered instance: node2 lists it again, and its state on node3 is unknown.
-  static func timeline() -> Report.Timeline {
-    var timeline = Report.Timeline()
+  static func timeline() -> Facts.Timeline {
+    var timeline = Facts.Timeline()
     timeline.subject = subject()
-    timeline.removalPeriods = [Report.Interval(from: start, to: nil)]
-    var gone = Report.Timeline.VisibilityPeriod(from: start, to: start + 9_000, state: .gone)
+    timeline.removalPeriods = [Facts.Interval(from: start, to: nil)]
+    var gone = Facts.Timeline.VisibilityPeriod(from: start, to: start + 9_000, state: .gone)
     gone.evidence = ["e1"]
-    var unknown = Report.Timeline.VisibilityPeriod(from: nil, to: nil, state: .unknown)
+    var unknown = Facts.Timeline.VisibilityPeriod(from: nil, to: nil, state: .unknown)
     unknown.reason = Bilingual(en: "no log", zh: "没有日志").message
-    let shown = Report.Timeline.VisibilityPeriod(from: nil, to: start, state: .shown)
-    let again = Report.Timeline.VisibilityPeriod(from: start + 9_000, to: nil, state: .shown)
+    let shown = Facts.Timeline.VisibilityPeriod(from: nil, to: start, state: .shown)
+    let again = Facts.Timeline.VisibilityPeriod(from: start + 9_000, to: nil, state: .shown)
     timeline.nodes = [
-      Report.Timeline.NodeHistory(node: "node2", periods: [shown, gone, again]),
-      Report.Timeline.NodeHistory(node: "node3", periods: [unknown]),
+      Facts.Timeline.NodeHistory(node: "node2", periods: [shown, gone, again]),
+      Facts.Timeline.NodeHistory(node: "node3", periods: [unknown]),
     ]
     return timeline
   }
 
-  static func coverage() -> Report.ByteTotals {
-    var totals = Report.ByteTotals()
+  static func coverage() -> Facts.ByteTotals {
+    var totals = Facts.ByteTotals()
     totals.files = 9
     totals.bytes = 360_730
     totals.parsed = 350_000
@@ -76,9 +76,9 @@ enum SampleReports {
     return totals
   }
 
-  static func skipped() -> [Report.SkippedInput] {
-    Report.SkipReason.allCases.map { reason in
-      var row = Report.SkippedInput()
+  static func skipped() -> [Facts.SkippedInput] {
+    Facts.SkipReason.allCases.map { reason in
+      var row = Facts.SkippedInput()
       row.node = reason == .noLog ? nil : "node1"
       row.file = "node1/logs/\(reason.rawValue).log"
       row.reason = reason
@@ -92,26 +92,26 @@ enum SampleReports {
     }
   }
 
-  static func late() -> Report.LateRecordSummary {
-    var row = Report.LateRecordSummary()
+  static func late() -> Facts.LateRecordSummary {
+    var row = Facts.LateRecordSummary()
     row.node = "node2"
     row.file = "node2/logs/naming-push.log"
     row.count = 3
-    row.interval = Report.Interval(from: start - 30_000, to: start - 20_000)
+    row.interval = Facts.Interval(from: start - 30_000, to: start - 20_000)
     row.latestMs = 41_000
     return row
   }
 
-  static func node(_ i: Int) -> Report.Node {
-    var node = Report.Node()
+  static func node(_ i: Int) -> Facts.Node {
+    var node = Facts.Node()
     node.id = "node\(i)"
     node.addresses = ["10.77.0.\(i):8848"]
     node.version = (value: "2.3.2", basis: "user-agent Nacos-Server:v2.3.2")
-    node.zone = [Report.Zone(offset: "+08:00", basis: .accessLog, from: nil)]
-    node.clock = Report.ClockOffset(
+    node.zone = [Facts.Zone(offset: "+08:00", basis: .accessLog, from: nil)]
+    node.clock = Facts.ClockOffset(
       reference: "node1", lowMs: i == 3 ? -12 : 0, highMs: i == 3 ? 4 : 0, pairs: 212,
       appliedMs: i == 3 ? -4 : 0)
-    var log = Report.LogCoverage()
+    var log = Facts.LogCoverage()
     log.log = "naming-server"
     log.files = 2
     log.bytes = 120_000
@@ -119,14 +119,14 @@ enum SampleReports {
     log.matched = 700
     log.known = 100
     log.unmatched = 12
-    log.span = Report.Interval(from: start - 60_000, to: start + 60_000)
-    log.gaps = i == 2 ? [Report.Interval(from: start - 30_000, to: start - 20_000)] : []
+    log.span = Facts.Interval(from: start - 60_000, to: start + 60_000)
+    log.gaps = i == 2 ? [Facts.Interval(from: start - 30_000, to: start - 20_000)] : []
     log.lossy = true
     node.logs = [log]
     return node
   }
 
-  static func evidence() -> [Report.Evidence] {
+  static func evidence() -> [Facts.Evidence] {
     let service =
       "Service{namespace='public', group='DEFAULT_GROUP', name='slow-4', ephemeral=true, revision=1}"
     return [
@@ -164,8 +164,8 @@ enum SampleReports {
   static func line(
     _ id: Int, _ node: InputText, _ file: String, _ line: Int, _ after: Int64, _ written: String,
     _ text: String
-  ) -> Report.Evidence {
-    var evidence = Report.Evidence()
+  ) -> Facts.Evidence {
+    var evidence = Facts.Evidence()
     evidence.id = "e\(id)"
     evidence.node = node
     evidence.file = "\(node)/logs/\(file)"
@@ -179,14 +179,14 @@ enum SampleReports {
     return evidence
   }
 
-  static func deregistration() -> Report.Operation {
-    var operation = Report.Operation()
+  static func deregistration() -> Facts.Operation {
+    var operation = Facts.Operation()
     operation.id = "op-1"
     operation.kind = .deregister
     operation.subject = subject()
-    let span = Report.Interval(from: start - 2, to: start)
-    operation.requestedAt = Report.NodeInterval(node: "node1", interval: span)
-    operation.executedAt = Report.NodeInterval(node: "node1", interval: span)
+    let span = Facts.Interval(from: start - 2, to: start)
+    operation.requestedAt = Facts.NodeInterval(node: "node1", interval: span)
+    operation.executedAt = Facts.NodeInterval(node: "node1", interval: span)
     operation.by = (address: "10.77.0.101", agent: "Nacos-Java-Client:v1.4.2")
     operation.via = .client
     operation.status = 200
@@ -221,14 +221,14 @@ enum SampleReports {
     return operation
   }
 
-  static func offline() -> Report.Operation {
-    var operation = Report.Operation()
+  static func offline() -> Facts.Operation {
+    var operation = Facts.Operation()
     operation.id = "op-2"
     operation.kind = .offline
     operation.subject = subject()
     operation.subject.service = "slow-1"
-    operation.executedAt = Report.NodeInterval(
-      node: "node2", interval: Report.Interval(from: start - 40_000, to: start - 39_900))
+    operation.executedAt = Facts.NodeInterval(
+      node: "node2", interval: Facts.Interval(from: start - 40_000, to: start - 39_900))
     operation.requestedAt = operation.executedAt
     operation.via = .console
     operation.status = 200
@@ -239,12 +239,12 @@ enum SampleReports {
   static func effect(
     _ node: InputText, _ state: OperationEffect.State, _ low: Int?, _ high: Int?,
     _ evidence: [String]
-  ) -> Report.NodeEffect {
-    var effect = Report.NodeEffect()
+  ) -> Facts.NodeEffect {
+    var effect = Facts.NodeEffect()
     effect.node = node
     effect.state = state
     if let low, let high {
-      effect.interval = Report.Interval(from: start + Int64(low), to: start + Int64(high))
+      effect.interval = Facts.Interval(from: start + Int64(low), to: start + Int64(high))
       effect.delayMs = (low: low, high: high)
       effect.basis = "client-line"
     } else {
@@ -255,14 +255,14 @@ enum SampleReports {
   }
 
   static func cause(
-    _ name: CandidateCause.Name, _ verdict: Report.Verdict, _ because: Message,
+    _ name: CandidateCause.Name, _ verdict: Certainty, _ because: Message,
     _ evidence: [String]
-  ) -> Report.Cause {
-    Report.Cause(cause: name, verdict: verdict, because: because, evidence: evidence)
+  ) -> Facts.Cause {
+    Facts.Cause(cause: name, verdict: verdict, because: because, evidence: evidence)
   }
 
-  static func undone() -> Report.Finding {
-    var finding = Report.Finding()
+  static func undone() -> Facts.Finding {
+    var finding = Facts.Finding()
     finding.id = "f-1"
     finding.rule = "undone-by-peer"
     finding.severity = .critical
@@ -271,7 +271,7 @@ enum SampleReports {
     finding.nodes.executed = "node1"
     finding.nodes.from = "node3"
     finding.nodes.affected = ["node2"]
-    finding.interval = Report.Interval(from: start, to: start + 27_000)
+    finding.interval = Facts.Interval(from: start, to: start + 27_000)
     finding.healed = true
     finding.measured = [.backAfterMs: 9_449, .count: 2]
     finding.title =
@@ -307,15 +307,15 @@ enum SampleReports {
     return finding
   }
 
-  static func syncFailed() -> Report.Finding {
-    var finding = Report.Finding()
+  static func syncFailed() -> Facts.Finding {
+    var finding = Facts.Finding()
     finding.id = "f-2"
     finding.rule = "sync-failed"
     finding.severity = .warning
     finding.verdict = .proved
     finding.nodes.from = "node1"
     finding.nodes.to = "node3"
-    finding.interval = Report.Interval(from: start + 1_008, to: start + 19_000)
+    finding.interval = Facts.Interval(from: start + 1_008, to: start + 19_000)
     finding.healed = true
     finding.title = Bilingual(en: "node1 could not sync to node3", zh: "node1 无法同步到 node3").message
     finding.text = Bilingual(en: "6 sends failed", zh: "6 次发送失败").message
@@ -323,24 +323,24 @@ enum SampleReports {
     return finding
   }
 
-  static func harmlessBeat() -> Report.Finding {
-    var finding = Report.Finding()
+  static func harmlessBeat() -> Facts.Finding {
+    var finding = Facts.Finding()
     finding.id = "f-3"
     finding.rule = "heartbeat-after-offline"
     finding.severity = .info
     finding.verdict = .proved
     finding.subject = subject()
-    finding.interval = Report.Interval(from: start, to: start)
+    finding.interval = Facts.Interval(from: start, to: start)
     finding.title =
       Bilingual(en: "beats went on after the offline: normal", zh: "下线后心跳仍在继续：正常").message
     finding.evidence = ["e2"]
     return finding
   }
 
-  static func sync() -> [Report.SyncStatistics] {
-    var rows: [Report.SyncStatistics] = []
+  static func sync() -> [Facts.SyncStatistics] {
+    var rows: [Facts.SyncStatistics] = []
     for (from, to) in [(1, 2), (1, 3), (2, 1), (2, 3), (3, 1), (3, 2)] {
-      var row = Report.SyncStatistics()
+      var row = Facts.SyncStatistics()
       row.from = "node\(from)"
       row.to = "node\(to)"
       row.count = 212
@@ -354,8 +354,8 @@ enum SampleReports {
     return rows
   }
 
-  static func notEvaluable() -> Report.UnevaluatedRule {
-    var item = Report.UnevaluatedRule()
+  static func notEvaluable() -> Facts.UnevaluatedRule {
+    var item = Facts.UnevaluatedRule()
     item.rule = "stale-read"
     item.node = "node2"
     item.reason = Bilingual(en: "no access log", zh: "没有访问日志").message
@@ -367,14 +367,14 @@ enum SampleReports {
     return item
   }
 
-  static func harmless() -> Report.PatternSummary {
-    Report.PatternSummary(
+  static func harmless() -> Facts.PatternSummary {
+    Facts.PatternSummary(
       pattern: "naming.empty-service-cleaned", count: 4,
       says: Bilingual(en: "empty services are cleaned up", zh: "清理空服务").message)
   }
 
-  static func unmatched() -> Report.UnmatchedLineGroup {
-    var shape = Report.UnmatchedLineGroup()
+  static func unmatched() -> Facts.UnmatchedLineGroup {
+    var shape = Facts.UnmatchedLineGroup()
     shape.log = "naming-server"
     shape.shape = "Unknown thing <n> at <ip> | [x](y)"
     shape.count = 3
@@ -382,8 +382,8 @@ enum SampleReports {
     return shape
   }
 
-  static func inputProblem() -> Report.InputProblem {
-    var problem = Report.InputProblem()
+  static func inputProblem() -> Facts.InputProblem {
+    var problem = Facts.InputProblem()
     problem.source = "node2/x.gz"
     problem.message = Bilingual(en: "ends in the middle of a block", zh: "在块中间结束").message
     return problem
@@ -392,7 +392,7 @@ enum SampleReports {
 
 extension JSONReport {
   /// The complete JSON report in one buffer.
-  static func bytes(_ report: Report, _ options: RenderOptions = .init()) -> [UInt8] {
+  static func bytes(_ report: Facts, _ options: RenderOptions = .init()) -> [UInt8] {
     var bytes: [UInt8] = []
     write(report, options) { piece in
       bytes += piece

@@ -3,7 +3,7 @@ import Primitives
 import Testing
 
 @testable import Analysis
-@testable import Reports
+@testable import Outputs
 
 @Suite("Advice is safe to follow")
 struct AdviceTests {

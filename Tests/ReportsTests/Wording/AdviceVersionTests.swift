@@ -1,4 +1,4 @@
-import Assessing
+import Diagnosis
 import EmbeddedPatterns
 import Primitives
 import Testing

@@ -3,13 +3,13 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Failed calls say where the time went, and the advice fits the cause")
 struct FailedCallsReportTests {
-  private func report(_ findings: [Report.Finding] = []) -> Report {
-    var report = Report()
-    report.span = Report.Interval(from: SampleReports.start, to: SampleReports.start + 600_000)
+  private func report(_ findings: [Facts.Finding] = []) -> Facts {
+    var report = Facts()
+    report.span = Facts.Interval(from: SampleReports.start, to: SampleReports.start + 600_000)
     report.nodes = (1...3).map { SampleReports.node($0) }
     report.setFindings(findings)
     return report
@@ -18,26 +18,26 @@ struct FailedCallsReportTests {
   /// Twelve refused calls; the stages are in seconds.
   private func finding(
     _ stages: KeyValuePairs<FailedCalls.Cause, Int64>,
-    _ change: (inout FailedCalls, inout Report.FailedCalls) -> Void = { _, _ in }
-  ) -> Report.Finding {
+    _ change: (inout FailedCalls, inout Facts.FailedCalls) -> Void = { _, _ in }
+  ) -> Facts.Finding {
     let (first, last) = (SampleReports.start, SampleReports.start + 90_000)
     var facts = FailedCalls(consumer: .none, count: 12, first: Instant(first), last: Instant(last))
     facts.stages = stages.map { ($0.key, $0.value * 1_000) }
-    var calls = Report.FailedCalls(
+    var calls = Facts.FailedCalls(
       consumer: "shop", service: "stock", instance: "10.4.0.7:9000", count: 12, first: first,
       last: last, node: "node2",
       stages: facts.stages.map { .init(cause: $0.cause, milliseconds: $0.milliseconds) })
     change(&facts, &calls)
-    var finding = Report.Finding(
+    var finding = Facts.Finding(
       id: "f-\(calls.consumer.unredacted)", rule: Rule.failedCalls.rawValue, severity: .warning,
-      verdict: .proved, subject: Report.Subject(service: calls.service),
-      interval: Report.Interval(from: first, to: last), healed: true)
+      verdict: .proved, subject: Facts.Subject(service: calls.service),
+      interval: Facts.Interval(from: first, to: last), healed: true)
     FailedCallsWording(facts: facts, calls: calls, clock: NodeTimeFormatter(report())).apply(
       to: &finding)
     return finding
   }
 
-  private func answer(_ report: Report) -> String {
+  private func answer(_ report: Facts) -> String {
     ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
@@ -140,13 +140,13 @@ struct FailedCallsReportTests {
     ] as [(InputText, Int64, Bool)])
   func symptoms(subscriber: InputText, lastsMs: Int64, isListed: Bool) {
     let start = SampleReports.start
-    let push = Report.Finding(
+    let push = Facts.Finding(
       id: "f-push", rule: Rule.pushFailed.rawValue, severity: .warning,
-      interval: Report.Interval(from: start, to: start + lastsMs), healed: true,
+      interval: Facts.Interval(from: start, to: start + lastsMs), healed: true,
       title: Message("node2 cannot push"), subscriber: subscriber)
     var report = report([finding([.consumerDisconnected: 50]), push])
     report.consumers = [
-      Report.Consumer(
+      Facts.Consumer(
         name: "shop", host: "10.4.1.1", disconnections: [.init(from: start, to: start + 50_000)])
     ]
     #expect(answer(report).contains("cannot push") == isListed)
@@ -156,7 +156,7 @@ struct FailedCallsReportTests {
   func consequence(isOver: Bool) {
     var report = report([finding([.nodeBehind: 40])])
     report.findings[0].healed = isOver
-    report.nodeProblems = [Report.NodeProblem(kind: .cutOff, isOver: true, findings: ["f-shop"])]
+    report.nodeProblems = [Facts.NodeProblem(kind: .cutOff, isOver: true, findings: ["f-shop"])]
     // Calls that still fail are in the summary and in their task.
     #expect(answer(report).ranges(of: "12 calls from shop").count == (isOver ? 1 : 2))
     #expect(answer(report).contains("node2, which lagged by 40 s"))

@@ -3,17 +3,17 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The title of a failed request")
 struct FailedRequestWordingTests {
   @Test(
     "it names the action, and guesses none if the body was not logged",
     arguments: [
-      (Report.Operation.Kind.offline, "take pay offline"), (.online, "put pay online"),
+      (Facts.Operation.Kind.offline, "take pay offline"), (.online, "put pay online"),
       (.write, "change pay"),
     ])
-  func namesAction(kind: Report.Operation.Kind, action: String) {
+  func namesAction(kind: Facts.Operation.Kind, action: String) {
     let title = FailedRequestWording.title(
       of: kind, on: Message("pay"), node: Message("a"), status: 500, variant: .raftTimedOut)
     #expect(title?.text(in: .en).unredacted == "The request to \(action) failed on a (500)")

@@ -2,17 +2,17 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("A report of thousands of findings is as readable as one of ten")
 struct ManyFindingsTests {
   /// A report with `count` deregistrations of different instances, an hour apart and each in its own incident.
-  private static func report(_ count: Int) -> Report {
+  private static func report(_ count: Int) -> Facts {
     var report = SampleReports.full()
     (report.operations, report.findings, report.evidence) = ([], [], [])
     for number in 0..<count {
-      var record = Report.Evidence()
+      var record = Facts.Evidence()
       record.id = "e\(number + 1)"
       record.node = "node1"
       record.file = "node1/logs/naming-server.log"
@@ -25,17 +25,17 @@ struct ManyFindingsTests {
       operation.subject.ip = "10.0.\(number / 250).\(number % 250)"
       operation.evidence = [record.id]
       report.operations.append(operation)
-      var finding = Report.Finding()
+      var finding = Facts.Finding()
       finding.id = "f-\(number)"
       finding.rule = "undone-by-peer"
       finding.severity = .warning
       finding.subject = operation.subject
-      finding.interval = Report.Interval(from: record.at, to: record.at)
+      finding.interval = Facts.Interval(from: record.at, to: record.at)
       finding.title = Message("number \(number) came back")
       finding.evidence = [record.id]
       report.findings.append(finding)
     }
-    report.span = Report.Interval(from: 0, to: Int64(count) * 3_600_000)
+    report.span = Facts.Interval(from: 0, to: Int64(count) * 3_600_000)
     return report
   }
 

@@ -3,26 +3,26 @@ import Analysis
 import Foundation
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("A problem of many nodes is reported once, with a count and some names")
 struct ManyNodesTests {
-  private static func report(_ count: Int = 50) -> Report {
-    var report = Report()
-    report.span = Report.Interval(
+  private static func report(_ count: Int = 50) -> Facts {
+    var report = Facts()
+    report.span = Facts.Interval(
       from: SampleReports.start - 60_000, to: SampleReports.start + 600_000)
     report.nodes = (1...count).map { SampleReports.node($0) }
     return report
   }
 
   /// A 30-second gap in a node's logs that begins `after` seconds after the start.
-  private static func hole(_ node: Int, after: Int64 = 0) -> Report.NodeProblem {
-    var one = Report.NodeProblem()
+  private static func hole(_ node: Int, after: Int64 = 0) -> Facts.NodeProblem {
+    var one = Facts.NodeProblem()
     one.id = "d-\(node)-\(after)"
     one.kind = .logHole
     one.nodes = ["node\(node)"]
     let from = SampleReports.start + after * 1_000
-    one.interval = Report.Interval(from: from, to: from + 30_000)
+    one.interval = Facts.Interval(from: from, to: from + 30_000)
     one.isOver = true
     one.title =
       Bilingual(en: "node\(node) did not write all its logs", zh: "node\(node) 的日志没有写全").message
@@ -34,7 +34,7 @@ struct ManyNodesTests {
     return one
   }
 
-  private static func lines(_ report: Report) -> [String] {
+  private static func lines(_ report: Facts) -> [String] {
     ShortAnswerText.render(report).split(separator: "\n").map(String.init)
   }
 
@@ -82,7 +82,7 @@ struct ManyNodesTests {
   @Test("an ongoing problem is one task and lists missing instances once")
   func open() {
     var report = Self.report()
-    var lack = Report.MissingInstance()
+    var lack = Facts.MissingInstance()
     lack.nodes = ["node1"]
     lack.subject = SampleReports.subject()
     report.nodeProblems = (1...7).map { number in
@@ -122,13 +122,13 @@ struct ManyNodesTests {
   func strips() throws {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
-    let sections = ReportSections(report, RenderOptions())
+    let sections = Wording(report, RenderOptions())
     let picture = try #require(sections.chart(of: []))
     #expect(picture.nodes.map(\.title.plainText) == ["node6 +44", "node1"])
     #expect(picture.nodesLeftOut.isEmpty)
     report.nodeProblems = (1...50).map { Self.hole($0, after: Int64($0) * 11) }
     let many = try #require(
-      ReportSections(report, RenderOptions()).chart(of: []))
+      Wording(report, RenderOptions()).chart(of: []))
     #expect(many.nodes.count == 12)
     let drawn = many.nodes.reduce(0) { $0 + 1 + $1.others }
     #expect(
@@ -144,13 +144,13 @@ struct ManyNodesTests {
       (1...50).map { Self.hole($0, after: Int64(time) * 3_600) }
     }
     report.operations = (0..<500).map { number in
-      var operation = Report.Operation()
+      var operation = Facts.Operation()
       operation.id = "o\(number)"
       operation.kind = number % 2 == 0 ? .offline : .delete
       operation.subject = SampleReports.subject()
       operation.subject.port = number
       operation.effects = names.map { node in
-        var effect = Report.NodeEffect()
+        var effect = Facts.NodeEffect()
         effect.node = node
         effect.state = node == "node7" ? .notApplied : .applied
         return effect
@@ -159,7 +159,7 @@ struct ManyNodesTests {
     }
     report.sync = names.flatMap { from in
       names.filter { $0 != from }.map { to in
-        var row = Report.SyncStatistics()
+        var row = Facts.SyncStatistics()
         (row.from, row.to, row.count) = (from, to, 9)
         return row
       }

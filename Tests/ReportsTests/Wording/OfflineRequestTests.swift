@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("The printed offline request")
 struct OfflineRequestTests {

@@ -3,25 +3,25 @@ import Detectors
 import Primitives
 import Testing
 
-@testable import Assessing
-@testable import Reports
+@testable import Diagnosis
+@testable import Outputs
 
 @Suite("The short answer says what is left to do, what happened, and whether it is over")
 struct ShortAnswerTests {
-  private static func report() -> Report {
-    var report = Report()
-    report.span = Report.Interval(
+  private static func report() -> Facts {
+    var report = Facts()
+    report.span = Facts.Interval(
       from: SampleReports.start - 60_000, to: SampleReports.start + 600_000)
     report.nodes = (1...3).map { SampleReports.node($0) }
     return report
   }
 
-  private static func restart(_ node: Int, after: Int64) -> Report.NodeProblem {
-    var one = Report.NodeProblem()
+  private static func restart(_ node: Int, after: Int64) -> Facts.NodeProblem {
+    var one = Facts.NodeProblem()
     one.id = "d-\(node)"
     one.kind = .down
     one.nodes = ["node\(node)"]
-    one.interval = Report.Interval(
+    one.interval = Facts.Interval(
       from: SampleReports.start + after, to: SampleReports.start + after + 20_000)
     one.isOver = true
     one.isOrderly = true
@@ -30,12 +30,12 @@ struct ShortAnswerTests {
     return one
   }
 
-  private static func command(for subject: Report.Subject) -> InputText? {
+  private static func command(for subject: Facts.Subject) -> InputText? {
     OfflineRequest(subject: subject, addresses: ["10.77.0.2:8848"], api: .v1KeepingWeight).command
   }
 
-  private static func open() -> Report.UnresolvedIssue {
-    var end = Report.UnresolvedIssue()
+  private static func open() -> Facts.UnresolvedIssue {
+    var end = Facts.UnresolvedIssue()
     end.kind = .stillShown
     end.reason = .failed
     end.isCertain = true
@@ -54,9 +54,9 @@ struct ShortAnswerTests {
   func likely() {
     var report = Self.report()
     report.findings = (1...2).map {
-      Report.Finding(
+      Facts.Finding(
         id: "f-\($0)", rule: "write-not-forwarded", severity: .warning, verdict: .likely,
-        subject: SampleReports.subject(), nodes: Report.NodeRoles(operated: "node\($0)"),
+        subject: SampleReports.subject(), nodes: Facts.NodeRoles(operated: "node\($0)"),
         healed: false,
         title: Bilingual(en: "shop-\($0) is only on node\($0)", zh: "shop").message)
     }
@@ -145,9 +145,9 @@ struct ShortAnswerTests {
       Bilingual(en: "Mend cluster.conf.", zh: "请修改 cluster.conf。").message
     ]
     report.unresolvedIssues = [Self.open()]
-    let later = Report.Interval(from: SampleReports.start, to: SampleReports.start + 300_000)
+    let later = Facts.Interval(from: SampleReports.start, to: SampleReports.start + 300_000)
     report.findings = [
-      Report.Finding(rule: "logged-error", severity: .warning, interval: later, healed: true)
+      Facts.Finding(rule: "logged-error", severity: .warning, interval: later, healed: true)
     ]
     let text = ShortAnswerText.render(report)
     #expect(text.contains("1 not over") && !text.contains("cluster.conf"))
@@ -189,7 +189,7 @@ struct ShortAnswerTests {
   func zone() {
     var report = Self.report()
     for place in report.nodes.indices {
-      report.nodes[place].zone = [Report.Zone(offset: "+00:00", basis: .assumed, from: nil)]
+      report.nodes[place].zone = [Facts.Zone(offset: "+00:00", basis: .assumed, from: nil)]
     }
     #expect(
       ShortAnswerText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n")
@@ -246,9 +246,9 @@ struct ShortAnswerTests {
     // More faults than the list of incidents has room for.
     report.findings = (0..<30).map { number in
       let at = SampleReports.start - Int64(number + 1) * 3_600_000
-      return Report.Finding(
+      return Facts.Finding(
         id: "f-\(number)", rule: "fault-\(number)", severity: .warning, verdict: .proved,
-        interval: Report.Interval(from: at, to: at), healed: true, title: Message("fault \(number)")
+        interval: Facts.Interval(from: at, to: at), healed: true, title: Message("fault \(number)")
       )
     }
     report.operations = [SampleReports.offline()]

@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Formatting of times, zones and durations")
 struct TimeFormatterTests {
@@ -27,7 +27,7 @@ struct TimeFormatterTests {
   @Test("zones")
   func zones() {
     func minutes(_ offset: String) -> Int? {
-      Report.Zone(offset: offset, basis: .option, from: nil).minutes
+      Facts.Zone(offset: offset, basis: .option, from: nil).minutes
     }
     #expect(minutes("+08:00") == 480 && minutes("-0330") == -210 && minutes("Z") == 0)
     #expect(minutes("Asia/Shanghai") == nil && minutes("") == nil)

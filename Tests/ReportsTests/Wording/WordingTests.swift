@@ -2,7 +2,7 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Every message exists in both languages")
 struct WordingTests {

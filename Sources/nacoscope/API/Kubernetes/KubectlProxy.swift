@@ -1,6 +1,6 @@
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// A `kubectl proxy` on a Unix socket in a private directory, which passes on only requests for the API of Nacos.
 final class KubectlProxy {

@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Input
 import Primitives
-import Reports
+import Outputs
 
 /// Routes the requests of `nacos+k8s://` sources through the API server's pod proxy; nothing blocks.
 ///

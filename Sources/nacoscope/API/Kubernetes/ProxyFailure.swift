@@ -1,5 +1,5 @@
 import Primitives
-import Reports
+import Outputs
 
 /// The reason why a request through the pod proxy did not reach Nacos.
 struct ProxyFailure: Error {

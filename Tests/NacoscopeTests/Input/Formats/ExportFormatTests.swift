@@ -1,5 +1,5 @@
 import Foundation; import Primitives
-import Reports
+import Outputs
 import Testing
 
 @Suite("Exports, prefixes and pastes keep their nodes and times")

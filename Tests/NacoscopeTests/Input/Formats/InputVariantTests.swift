@@ -1,7 +1,7 @@
 import Foundation
 import Input
 import Primitives
-import Reports
+import Outputs
 import Testing
 
 @testable import Pipeline
@@ -12,7 +12,7 @@ struct InputVariantTests {
   private static let line =
     "2026-11-23 07:30:48,931 INFO Client connection 10.0.1.21:8080#true connect\n"
 
-  private static func kinds(_ report: Report) -> [String] { report.findings.map(\.rule).sorted() }
+  private static func kinds(_ report: Facts) -> [String] { report.findings.map(\.rule).sorted() }
 
   private static func change(_ folder: URL, _ body: (Data) -> Data) throws {
     for log in Fixture.logs(in: folder) where log.pathExtension == "log" {

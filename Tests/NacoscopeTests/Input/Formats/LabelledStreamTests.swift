@@ -1,7 +1,7 @@
 import Foundation; import Primitives
 import Glibc
 import Input
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -84,7 +84,7 @@ struct LabelledStreamTests {
   }
 
   /// The parts of a report that must not depend on how the input was read: findings, evidence and byte counts.
-  static func essence(_ report: Report, _ shown: String) -> [String] {
+  static func essence(_ report: Facts, _ shown: String) -> [String] {
     func place(_ file: String) -> String { file == shown ? "-" : file }
     var all = report.findings.map {
       "\($0.id) \($0.rule) \($0.severity) \($0.verdict) \($0.text.en) \($0.healed as Any)"
@@ -382,7 +382,7 @@ struct LabelledStreamTests {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("all.log")
       try Data(lines.joined()).write(to: file)
-      func report(_ change: (inout SpooledInput.SpoolOptions) -> Void) throws -> Report {
+      func report(_ change: (inout SpooledInput.SpoolOptions) -> Void) throws -> Facts {
         try LabelledStreamTests.withInput(file) { input in
           var plan = LabelledStreamTests.plan([SourceArgument("-")], input: input)
           change(&plan.input)

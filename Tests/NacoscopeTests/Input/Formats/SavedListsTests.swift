@@ -2,7 +2,7 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Reports
+@testable import Outputs
 
 @Suite("Instance lists in files and directories")
 struct SavedListsTests {
@@ -11,7 +11,7 @@ struct SavedListsTests {
   private static let logLine =
     "2026-03-02 10:00:01,100 INFO Client connection 10.9.0.4:81#true connect\n"
 
-  private func report(_ files: [String: String], encoding: String.Encoding = .utf8) throws -> Report
+  private func report(_ files: [String: String], encoding: String.Encoding = .utf8) throws -> Facts
   {
     try ScratchDirectory.with { folder in
       for (name, text) in files {
@@ -37,7 +37,7 @@ struct SavedListsTests {
   @Test("fleet counts a saved report of lists as read, unlike one without any input")
   func fleet() throws {
     let lists = try report(["east.json": Self.listing, "west.json": Self.listing])
-    for (report, unread) in [(lists, 0), (Report(), 1)] {
+    for (report, unread) in [(lists, 0), (Facts(), 1)] {
       var bytes: [UInt8] = []
       JSONReport.write(report) {
         bytes += $0

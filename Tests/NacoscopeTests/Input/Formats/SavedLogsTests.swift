@@ -1,6 +1,6 @@
 import Analysis; import Primitives
 import Foundation
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -82,9 +82,9 @@ struct SavedLogs {
   /// The records of all nodes in the order of time.
   var merged: [Record] { logs.flatMap(\.records).sorted { $0.time < $1.time } }
 
-  var report: Report { Analysis().report([folder]) }
+  var report: Facts { Analysis().report([folder]) }
 
-  static func rules(_ report: Report) -> [String] {
+  static func rules(_ report: Facts) -> [String] {
     report.findings.map { "\($0.rule) \($0.severity)" }.sorted()
   }
 }

@@ -1,5 +1,5 @@
 import Foundation; import Primitives
-import Reports
+import Outputs
 import Sweeps
 import Testing
 

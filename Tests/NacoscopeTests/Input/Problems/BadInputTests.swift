@@ -1,7 +1,7 @@
 import Detectors
 import Foundation; import Primitives
 import Glibc
-import Reports
+import Outputs
 import Testing
 
 @testable import Pipeline

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -51,7 +51,7 @@ struct CorruptInputTests {
 
   /// Expects the report's byte counts to add up to the size of the logs on disk, within a tolerance.
   private func expectAddsUp(
-    _ report: Report, _ directory: URL, _ what: String, within bytes: Int64 = 0
+    _ report: Facts, _ directory: URL, _ what: String, within bytes: Int64 = 0
   ) {
     var onDisk: Int64 = 0
     for node in Fixture.names(in: directory) where node.hasPrefix("node") {

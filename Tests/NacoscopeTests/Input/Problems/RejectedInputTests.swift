@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Outputs
 import Testing
 
 @Suite("Mixed nodes and unread timestamps give neither tasks nor an all-clear")

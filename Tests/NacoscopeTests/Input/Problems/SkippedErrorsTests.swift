@@ -1,6 +1,6 @@
 import Foundation; import Primitives
 import Input
-import Reports
+import Outputs
 import Testing
 
 @testable import Pipeline

@@ -1,6 +1,6 @@
 import Foundation; import Primitives
 import Input
-import Reports
+import Outputs
 import Testing
 
 @testable import Pipeline
@@ -28,7 +28,7 @@ struct SkippedFilesTests {
         "2026-11-22 22:17:35.359 INFO [main:c.a.n.c.naming] initializer namespace\n",
         client.appendingPathComponent("naming.log"))
       let report = Analysis().report([copy])
-      func row(_ end: String) -> Report.SkippedInput? {
+      func row(_ end: String) -> Facts.SkippedInput? {
         report.skipped.first { $0.file.hasSuffix(end) }
       }
       #expect(row("/README")?.reason == .noLog)

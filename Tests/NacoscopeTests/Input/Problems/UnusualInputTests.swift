@@ -1,7 +1,7 @@
 import Foundation
 import Input
 import Primitives
-import Reports
+import Outputs
 import Sweeps
 import Testing
 
@@ -29,7 +29,7 @@ struct UnusualInputTests {
     return Data(member + entry + end.flatMap(number))
   }
 
-  private func report(_ data: Data) throws -> Report {
+  private func report(_ data: Data) throws -> Facts {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("sent")
       try data.write(to: file)

@@ -1,0 +1,142 @@
+package import Analysis
+package import Detectors
+import Primitives
+
+/// Tracks the instances about which the members answer differently.
+package struct ListDifferences: Sendable {
+  package struct Instance: Hashable, Sendable {
+    package var service: Registry.Service
+    package var address: Registry.Address
+
+    package init(service: Registry.Service, address: Registry.Address) {
+      (self.service, self.address) = (service, address)
+    }
+
+    package var subject: Facts.Subject { service.subject(at: address) }
+  }
+
+  /// How the members differ about one instance.
+  package struct Split: Hashable, Sendable {
+    /// The way in which the `affected` members differ from the `others`.
+    package enum Kind: String, Sendable {
+      /// They list an instance that the majority does not have.
+      case extra
+      /// They do not list an instance that the majority lists.
+      case missing
+      /// They list an instance that is offline elsewhere.
+      case offline
+      /// They list it with another health or weight.
+      case attributes
+    }
+
+    package var kind: Kind
+    package var affected: [String]
+    package var others: [String]
+
+    package init(kind: Kind, affected: [String], others: [String]) {
+      (self.kind, self.affected, self.others) = (kind, affected, others)
+    }
+  }
+
+  package struct Difference: Hashable, Sendable {
+    package var instance: Instance
+    package var split: Split
+    /// The end of the read that first showed it.
+    package var began: Int64
+    package var ended: Int64?
+    package var isLasting = false
+
+    package init(
+      instance: Instance, split: Split, began: Int64, ended: Int64? = nil, isLasting: Bool = false
+    ) {
+      (self.instance, self.split, self.began) = (instance, split, began)
+      (self.ended, self.isLasting) = (ended, isLasting)
+    }
+
+    /// Critical unless consumers of all members get the instance.
+    package var severity: Severity { split.kind == .attributes ? .warning : .critical }
+    package var verdict: Certainty { .proved }
+  }
+
+  package var open: [Instance: Difference] = [:]
+  /// The lasting differences that are over, the latest first.
+  package var ended: [Difference] = []
+
+  /// The maximum number of differences of each state that become findings.
+  package static let maxCount = 1_000
+
+  package var services: Set<Registry.Service> { Set(open.keys.map(\.service)) }
+  /// The open differences that count, the oldest first.
+  package var lasting: [Difference] { Self.oldestFirst(open.values.filter(\.isLasting)) }
+
+  package mutating func update(
+    _ members: [Registry.Member], services: Set<Registry.Service>, during read: ClosedRange<Int64>,
+    lastingMs: (Split) -> Int64
+  ) {
+    let answering = members.filter { $0.answersSince != nil }
+    var splits: [Instance: Split] = [:]
+    for service in services {
+      let lists = answering.map { $0.lists[service] ?? [:] }
+      for address in Set(lists.flatMap(\.keys)) {
+        splits[Instance(service: service, address: address)] = Split(
+          lists.map { $0[address] ?? .absent }, of: answering)
+      }
+    }
+    let silent = Set(members.filter { $0.answersSince == nil }.map(\.address))
+    var over: [Difference] = []
+    for var one in open.values
+    where services.contains(one.instance.service) && splits[one.instance] == nil {
+      // The remaining members also agree if those who differ stop answering.
+      let isHidden =
+        answering.isEmpty || one.split.affected.contains(where: silent.contains)
+        || one.split.others.allSatisfy(silent.contains)
+      if one.isLasting, isHidden { continue }
+      open[one.instance] = nil
+      one.ended = max(one.began, read.lowerBound)
+      if one.isLasting { over.append(one) }
+    }
+    ended = (Self.oldestFirst(over) + ended).prefix(Self.maxCount).filter {
+      read.lowerBound - ($0.ended ?? 0) < CivilCalendar.day
+    }
+    for (instance, split) in splits {
+      // Another split is the next change under way, such as a deregistration after a registration.
+      var one =
+        open[instance].flatMap { $0.isLasting || $0.split == split ? $0 : nil }
+        ?? Difference(instance: instance, split: split, began: read.upperBound)
+      one.split = split
+      one.isLasting = one.isLasting || max(0, read.lowerBound - one.began) >= lastingMs(split)
+      open[instance] = one
+    }
+  }
+
+  private static func oldestFirst(_ all: [Difference]) -> [Difference] {
+    all.sorted(on: \.instance.subject.order, by: <).sorted(on: \.began, by: <)
+  }
+}
+
+extension ListDifferences.Split {
+  /// Compares the listing of each member; nil if consumers get the same from all.
+  fileprivate init?(_ listings: [Registry.Listing], of members: [Registry.Member]) {
+    func isSame(_ a: Registry.Listing, _ b: Registry.Listing) -> Bool {
+      a.state.isListed == true
+        ? a.state == b.state && a.weight == b.weight : b.state.isListed == false
+    }
+    guard let first = listings.first, !listings.allSatisfy({ isSame(first, $0) }) else {
+      return nil
+    }
+    let listedCount = listings.count { $0.state.isListed == true }
+    let isAffected: [Bool]
+    if listedCount == listings.count {
+      let counts = listings.map { one in listings.count { isSame(one, $0) } }
+      let usual = listings[counts.firstIndex(of: counts.max() ?? 0) ?? 0]
+      (kind, isAffected) = (.attributes, listings.map { !isSame(usual, $0) })
+    } else {
+      let isMajority = 2 * listedCount > listings.count
+      let isOffline = listings.allSatisfy { $0.state != .gone }
+      kind = isOffline ? .offline : isMajority ? .missing : .extra
+      isAffected = listings.map { $0.state.isListed == (isOffline || !isMajority) }
+    }
+    affected = zip(members, isAffected).filter(\.1).map(\.0.address)
+    others = zip(members, isAffected).filter { !$0.1 }.map(\.0.address)
+  }
+}

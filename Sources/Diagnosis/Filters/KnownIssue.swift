@@ -1,0 +1,122 @@
+import Analysis
+package import Primitives
+
+extension Facts {
+  /// An acknowledged problem from the `--known` file.
+  ///
+  /// Matching findings are listed separately and raise no alarm.
+  package struct KnownIssue: Sendable, Equatable {
+    /// The rule id or kind of node problem to match.
+    package var rule: String
+    /// The IP, ip:port, service or node to match; nil matches every finding of the rule.
+    package var about: InputText?
+    /// The last day on which the entry applies, such as `2026-12-31`, in the nodes' time zone; nil if it never expires.
+    package var until: String?
+    package var because: InputText
+    /// The 1-based line at which the entry begins in its file.
+    package var line: Int
+    /// True if the entry expired before the logs end; it then matches nothing.
+    package var isExpired = false
+    /// Ids of the findings and node problems that the entry matches.
+    package var matches: [String] = []
+
+    package init(
+      rule: String, about: InputText? = nil, until: String? = nil, because: InputText, line: Int = 0
+    ) {
+      self.rule = rule
+      self.about = about
+      self.until = until
+      self.because = because
+      self.line = line
+    }
+  }
+
+  /// Records which findings and node problems each `--known` entry matches.
+  ///
+  /// The consequences of a matched node problem match too, except for unresolved findings about an instance.
+  /// - Complexity: O(findings × entries)
+  package mutating func match(_ entries: [KnownIssue]) {
+    known = entries
+    guard !entries.isEmpty else { return }
+    let today = lastDay
+    for place in known.indices { known[place].isExpired = known[place].until ?? today < today }
+    func place(_ rule: String, _ names: @autoclosure () -> [InputText]) -> Int? {
+      known.firstIndex { entry in
+        entry.rule == rule && !entry.isExpired && (entry.about.map(names().contains) ?? true)
+      }
+    }
+    var places: [String: Int] = [:]
+    var causes: [String: Int] = [:]
+    for one in nodeProblems {
+      places[one.id] = place(one.kind?.rawValue ?? "", one.nodes)
+      for finding in one.findings where causes[finding] == nil { causes[finding] = places[one.id] }
+    }
+    for finding in findings {
+      let isLeft = finding.isAboutInstance && finding.healed == false
+      places[finding.id] = place(finding.rule, finding.names) ?? (isLeft ? nil : causes[finding.id])
+    }
+    for id in nodeProblems.map(\.id) + findings.map(\.id) {
+      if let place = places[id] { known[place].matches.append(id) }
+    }
+  }
+
+  /// The date of the last record in the nodes' time zone, or empty if there is none.
+  private var lastDay: String {
+    guard let end = span.to, !SyntheticTime.holds(end) else { return "" }
+    let minutes = nodes.lazy.compactMap(\.zone.last).first?.minutes ?? 0
+    return String(RFC3339.text(end + Int64(minutes) * 60_000).prefix(10))
+  }
+
+  /// The user's reason for each acknowledged finding and node problem, by id.
+  package var knownReasons: [String: InputText] {
+    Dictionary(firstOf: known.flatMap { entry in entry.matches.map { ($0, entry.because) } })
+  }
+
+  /// The report without the problems acknowledged in `--known`; answers and alerts are based on it.
+  /// - Complexity: O(findings); O(1) where nothing is known
+  package var withoutKnown: Facts {
+    guard known.contains(where: { !$0.matches.isEmpty }) else { return self }
+    let ids = Set(known.flatMap(\.matches))
+    let targets = Dictionary(
+      grouping: findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map(\.subject),
+      by: \.address)
+    var copy = without(ids)
+    copy.unresolvedIssues.removeAll { issue in
+      targets[issue.subject.address]?.contains { $0.coversService(of: issue.subject) } == true
+    }
+    // Otherwise the answer would say that all nodes were healthy.
+    if copy.nodeProblems.count < nodeProblems.count { copy.includesNodeProblems = false }
+    return copy
+  }
+
+  /// A copy of the report without the findings and node problems with these ids.
+  package func without(_ ids: Set<String>) -> Facts {
+    guard !ids.isEmpty else { return self }
+    var copy = without(findings: ids)
+    copy.nodeProblems.removeAll { ids.contains($0.id) }
+    for place in copy.nodeProblems.indices {
+      copy.nodeProblems[place].findings.removeAll { ids.contains($0) }
+    }
+    return copy
+  }
+
+  /// A copy of the report with these findings removed.
+  package func without(findings ids: Set<String>) -> Facts {
+    var copy = self
+    copy.findings.removeAll { ids.contains($0.id) }
+    // A known cause does not excuse a request that a node still contradicts.
+    copy.wrongListings.removeAll { row in
+      row.cause.map(ids.contains) == true
+        ? row.isOver || row.operations.isEmpty : row.finding.map(ids.contains) == true
+    }
+    return copy
+  }
+}
+
+extension Facts.Finding {
+  /// All node and subject names by which a user can select this finding.
+  var names: [InputText] {
+    let named = [nodes.operated, nodes.executed, nodes.owner, nodes.from, nodes.to]
+    return nodes.affected + named.compactMap(\.self) + subject.names
+  }
+}

@@ -1,0 +1,131 @@
+import Analysis
+package import Detectors
+import Primitives
+
+extension Incident {
+  /// The findings of these rules that are more than a remark or a guess, worst first.
+  package func faults(_ rules: Rule...) -> [Facts.Finding] {
+    let ids = rules.map(\.rawValue)
+    return findings.borrowed.filter {
+      $0.severity > .info && $0.verdict >= .likely && ids.contains($0.rule)
+    }
+  }
+
+  /// The finding about a part of Nacos that did not work, one that goes on first.
+  package var malfunction: Facts.Finding? {
+    let all = findings.borrowed.filter { $0.isMalfunction }
+    return all.first(where: \.isOngoing) ?? all.first
+  }
+
+  /// The bug of Nacos behind the malfunction or, without one, behind the worst finding that has one.
+  package var bug: Facts.Finding.BugTexts? {
+    (malfunction
+      ?? findings.borrowed.first {
+        $0.bug != nil && $0.severity >= .warning && nodeProblems.isEmpty
+      })?.bug
+  }
+
+  /// True if the advice of a task names the bug.
+  package var hasTaskWithBug: Bool {
+    malfunction?.isOngoing == true
+      || tasks.contains { if case .finding(let one) = $0.source { one.bug != nil } else { false } }
+  }
+
+  /// True while a part of Nacos does not work, so that the harm keeps growing.
+  var isMalfunctioning: Bool {
+    malfunction?.isOngoing == true || nodeProblems.contains { $0.kind == .oldMode && !$0.isOver }
+  }
+
+  /// The instances that a node certainly listed wrongly, the longest first.
+  package var hurtInstances: [Facts.Subject] {
+    harm.instances.map { $0[0].subject }
+  }
+
+  /// The finding on failed calls that the summary describes, or else the one with the most calls.
+  package var mainCalls: Facts.Finding? {
+    if kind == .failedCalls { return mainFinding }
+    return findings.borrowed.filter { $0.calls != nil }.max {
+      $0.calls?.count ?? 0 < $1.calls?.count ?? 0
+    }
+  }
+
+  /// The findings on empty services, except where a request removed a single instance and nothing came of it.
+  package var emptyServices: [Facts.Finding] {
+    let missed = Set(
+      unresolvedIssues.filter { $0.operation == nil }.map(\.subject.service)
+        + findings.map(\.calls?.service))
+    return faults(.serviceEmpty).filter {
+      kind == .emptyService || $0.nodes.operated == nil || $0.severity >= .warning
+        || missed.contains($0.subject.service)
+    }
+  }
+
+  /// Those of them that neither the wrong listings nor the dropped instances show as empty.
+  package var emptyServicesWithoutRows: [Facts.Finding] {
+    let shown = Set(harm.emptiness.rows.map(\.subject) + drops.emptyServices)
+    return emptyServices.filter { !shown.contains($0.subject.serviceOnly) }
+  }
+
+  /// The services that are empty at the end of the logs and have no finding that says so.
+  package var otherEmptyServices: [Facts.UnresolvedIssue] {
+    let known = Set(emptyServices.map(\.subject.serviceOnly) + drops.emptyServices)
+    return unresolvedIssues.filter { $0.kind == .empty && !known.contains($0.subject.serviceOnly) }
+  }
+
+  /// The worst finding that says why this instance was listed again after its offline or removal.
+  package func reappearance(of subject: Facts.Subject) -> Facts.Finding? {
+    faults(
+      .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
+      .offlineLostInBurst, .undoneByPeer
+    ).first { $0.subject.isSame(as: subject) && $0.measured[.backAfterMs] != nil }
+  }
+
+  /// Whether a node fell behind, and no node problem explains that.
+  package var isLag: Bool {
+    nodeProblems.isEmpty
+      && (operations.first?.hasLag == true || findings.first?.isStaleListing == true)
+  }
+
+  /// When the fault began; a request that it spoiled can be older.
+  package var start: Int64? {
+    nodeProblems.first?.interval.from.map { min($0, harm.first?.from ?? $0) } ?? interval.from
+  }
+
+  /// The number of services that a node listed without any instance, although that was not wanted.
+  var emptiedCount: Int {
+    let reported = emptyServices.filter { $0.severity >= .warning }.map(\.subject.serviceOnly)
+    return Set(reported + harm.emptiedServices + drops.emptyServices).count
+  }
+
+  /// Whether the fault and its wrong listings have ended, and only something to check keeps the incident open.
+  package var awaitsCheck: Bool {
+    !isOver && !harm.isEmpty && wrongListings.allSatisfy(\.isOver)
+      && nodeProblems.allSatisfy(\.isOver) && !tasks.contains(where: \.isCertain)
+  }
+
+  /// Whether a list is still wrong, an instance still dropped, a service still empty, or calls still fail.
+  var hurtsNow: Bool {
+    !isOver
+      && (!harm.isOver || !drops.ongoing.isEmpty || unresolvedIssues.contains(where: \.isCertain)
+        || findings.borrowed.contains { $0.calls != nil && $0.isOngoing })
+  }
+
+  /// Whether its fault or one of its wrong listings lasted at this time.
+  func wasRunning(at time: Int64) -> Bool {
+    [nodeProblems.interval, harm.interval].contains {
+      $0.from ?? .max <= time && time <= $0.to ?? .min
+    }
+  }
+
+  /// The ids of its parts, the most characteristic first.
+  package var memberIDs: [String] {
+    nodeProblems.map(\.id) + findings.borrowed.map { $0.id } + unresolvedIssues.map(\.id)
+      + operations.map(\.id)
+  }
+
+  /// Whether the period shares some time with the incident.
+  package func overlaps(from: Int64?, to: Int64?) -> Bool {
+    to ?? .max >= interval.from ?? .min && (!isOver || from ?? .min <= interval.to ?? .max)
+  }
+
+}

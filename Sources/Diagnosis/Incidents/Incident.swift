@@ -1,0 +1,135 @@
+package import Detectors
+package import Primitives
+
+/// One cause with all its consequences.
+package struct Incident {
+  package enum Kind {
+    /// Nodes were cut off, paused, slow, down or misconfigured. `nodeProblems` is not empty.
+    case nodeProblem
+    /// Several instances left at once with their `host`.
+    case hostLeft
+    /// An operation failed, was late or was undone, and no node problem explains that.
+    case operation
+    /// Calls to a provider failed, and no node problem explains that.
+    case failedCalls
+    /// Services lost their last instance.
+    case emptyService
+    /// A node or an application logged an error, such as a failed start.
+    case loggedError
+    case other
+  }
+
+  package var kind: Kind
+  /// The index in `IncidentGrouping.incidents`; nil for a single occurrence.
+  package var rank: Int?
+  /// Its position in time among the incidents of the unfiltered report, from 1; nil if that report lacks it.
+  package var number: Int?
+  /// From the start of the cause to the last consequence that the logs show.
+  package var interval = Facts.Interval()
+  /// See `IncidentBuilder.severity`.
+  package internal(set) var severity = Severity.notice
+  /// Whether the cause and its consequences have ended; there may still be something to check.
+  package var isOver = true
+  /// In order of start time.
+  package var nodeProblems: [Facts.NodeProblem] = []
+  /// The operations that went wrong or led to the findings, the main one first.
+  package var operations: [Facts.Operation] = []
+  /// Worst first, including failed calls.
+  package var findings: [Facts.Finding] = []
+  package var unresolvedIssues: [Facts.UnresolvedIssue] = []
+  /// In order of start time.
+  package var wrongListings: [Facts.WrongListing] = []
+  package internal(set) var harm = Harm()
+  package internal(set) var drops = Drops()
+  /// In the order of `Facts.tasks`.
+  package var tasks: [Diagnosis.Task] = []
+  /// The affected instances and services, the main one first.
+  package var subjects: [Facts.Subject] = []
+  /// The number of separate times that the same thing happened.
+  package var occurrences = 1
+  /// The instances that left, for `Kind.hostLeft`.
+  package var departure: HostDeparture?
+  /// Set if all its node problems are orderly stops.
+  package var maintenance: Maintenance?
+
+  /// The tasks that keep the incident open; asking what a failed click was for, or checking a stray error, does not.
+  package var openTasks: [Diagnosis.Task] {
+    tasks.filter { task in
+      switch task.source {
+      case .open(let issue): !issue.isUnnamed
+      case .finding(let one):
+        kind != .nodeProblem || !one.isUnsettledError && (!one.isRaftSymptom || task.isCertain)
+      case .nodeProblem: true
+      }
+    }
+  }
+
+  /// The findings that instances or their consumers suffered from.
+  var harmfulFindings: [Facts.Finding] {
+    findings.borrowed.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.calls != nil) }
+  }
+
+  /// The IP of the host that left, for `Kind.hostLeft`.
+  package var host: InputText? { departure?.host }
+
+  /// The node problem that says most: one whose reason is known, a critical one, a fault, one that continues, or the longest.
+  package var mainProblem: Facts.NodeProblem? {
+    guard nodeProblems.count > 1 else { return nodeProblems.first }
+    let isCritical = nodeProblems.borrowed.contains { $0.minSeverity == .critical }
+    let weights = nodeProblems.borrowed.map { one -> (Int, Int, Int, Int, Int, Int64) in
+      (
+        isCritical && one.hasReason(among: findings) ? 1 : 0,
+        one.minSeverity == .critical ? 1 : 0, one.isPlanned ? 0 : 1, one.isOver ? 0 : 1,
+        one.minSeverity.rank, (one.interval.to ?? 0) - (one.interval.from ?? 0)
+      )
+    }
+    return weights.indices.max { weights[$0] < weights[$1] }.map { nodeProblems[$0] }
+  }
+
+  /// The finding that best says what went wrong.
+  /// - Complexity: O(findings)
+  package var mainFinding: Facts.Finding? {
+    switch kind {
+    case .operation:
+      let instance = operations.first?.subject
+      return findings.borrowed.first {
+        $0.isAboutOperation && $0.subject.service == instance?.service
+          && $0.subject.ip == instance?.ip
+          && ($0.subject.port == nil || $0.subject.port == instance?.port)
+          && ($0.severity >= .warning || !$0.matches(.offlineInherited))
+      }
+    case .failedCalls:
+      // Every outage ends with a stale cache, so any other cause says more.
+      func weight(_ one: Facts.Finding) -> (Int, Int, Int) {
+        let hasCause = one.calls?.causes.contains { $0 != .balancerCache } == true
+        return (one.isOngoing ? 1 : 0, hasCause ? 1 : 0, one.calls?.count ?? 0)
+      }
+      return findings.borrowed.filter { $0.calls != nil }.max { weight($0) < weight($1) }
+    case .emptyService: return findings.borrowed.first { $0.isEmptyService }
+    case .nodeProblem, .hostLeft: return findings.first
+    case .loggedError, .other:
+      if let malfunction { return malfunction }
+      // Errors that accompany another fault are its symptoms.
+      func canLead(_ one: Facts.Finding) -> Bool { kind == .loggedError || !one.isLoggedError }
+      if case .finding(let open)? = tasks.first?.source, canLead(open) { return open }
+      return widest(of: findings.borrowed.filter(canLead))
+    }
+  }
+
+  /// Of the most severe findings, which must come first, the first of the kind that most nodes show.
+  private func widest(of findings: [Facts.Finding]) -> Facts.Finding? {
+    guard let worst = findings.first, findings.count > 1 else { return findings.first }
+    let kinds = findings.prefix { $0.severity == worst.severity && $0.verdict == worst.verdict }
+      .grouped(by: \.kind)
+    return kinds.max {
+      Set($0.flatMap(\.nodes.affected)).count < Set($1.flatMap(\.nodes.affected)).count
+    }?[0]
+  }
+}
+
+/// The problems that belong to no incident, because they are a state of the cluster rather than an event.
+package struct StandingRisks {
+  package var tasks: [Diagnosis.Task] = []
+  /// Worst first, including the findings of `tasks`.
+  package var findings: [Facts.Finding] = []
+}

@@ -1,0 +1,192 @@
+import Analysis
+import Detectors
+import Primitives
+
+/// Completes an incident from its parts: its kind, subjects, tasks, severity and end.
+struct IncidentBuilder {
+  let facts: Facts
+  let tasks: [Diagnosis.Task]
+  /// The indices in `tasks` by the id of their source.
+  private let taskOrder: [String: [Int]]
+
+  /// How long an incident that keeps hurting further instances must have stopped doing so, in ms.
+  private static let quietMs = Trouble.gapMs
+  /// How long the first symptoms of a fault usually precede its cause and its worst consequences, in ms.
+  static let unfoldingMs = OwnDuration.seconds(15)
+
+  init(_ facts: Facts, tasks: [Diagnosis.Task]) {
+    (self.facts, self.tasks) = (facts, tasks)
+    taskOrder = Dictionary(grouping: tasks.indices) { tasks[$0].id }
+  }
+
+  /// One incident for each time that something happened, however minor, in no particular order.
+  var occurrences: [Incident] {
+    var links = IncidentLinks(facts)
+    return links.sets().map { members in
+      var made = Incident(kind: .other)
+      for member in members {
+        switch member {
+        case .problems(let index): made.nodeProblems = links.problemGroups[index]
+        case .departure(let index): made.departure = links.departures[index]
+        case .finding(let index): made.findings.append(facts.findings[index])
+        case .operation(let index): made.operations.append(facts.operations[index])
+        case .listing(let index): made.wrongListings.append(facts.wrongListings[index])
+        case .issue(let index): made.unresolvedIssues.append(facts.unresolvedIssues[index])
+        }
+      }
+      return completed(made)
+    }
+  }
+
+  /// One incident with the parts of all these.
+  func merged(_ all: [Incident]) -> Incident {
+    guard all.count > 1 else { return all[0] }
+    return completed(
+      Incident(
+        kind: .other, nodeProblems: all.flatMap(\.nodeProblems).sorted(on: \.start, by: <),
+        operations: all.flatMap(\.operations), findings: all.flatMap(\.findings),
+        unresolvedIssues: all.flatMap(\.unresolvedIssues),
+        wrongListings: all.flatMap(\.wrongListings).sorted(on: \.from, by: <),
+        departure: all.lazy.compactMap(\.departure).first))
+  }
+
+  /// Decides everything about an incident that follows from its problems, departure, findings, operations and issues.
+  func completed(_ parts: Incident) -> Incident {
+    var made = parts
+    made.findings = made.findings.worstFirst
+    (made.harm, made.drops) = (Harm(made.wrongListings), Drops(made.findings))
+    made.operations = mainFirst(operationsOf: made)
+    made.kind = kind(of: made)
+    let subjects = [
+      made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
+      made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
+      made.findings.borrowed.map { $0.isAboutInstance ? $0.subject : Facts.Subject() },
+      made.operations.borrowed.map { $0.subject }, made.wrongListings.borrowed.map { $0.subject },
+    ]
+    var seen: Set<Facts.Subject> = []
+    made.subjects = subjects.joined().filter {
+      ($0.service != nil || $0.ip != nil) && seen.insert($0.instanceOnly).inserted
+    }.map(\.short)
+    made.tasks = taskIndices(of: made).map { tasks[$0] }
+    made.isOver = made.nodeProblems.allSatisfy(\.isOver) && made.openTasks.isEmpty
+    made.interval = interval(of: made)
+    made.severity = severity(of: made)
+    made.maintenance = Maintenance(made.nodeProblems, facts)
+    return made
+  }
+
+  func taskIndices(of incident: Incident) -> [Int] {
+    guard !tasks.isEmpty else { return [] }
+    let ids = incident.nodeProblems.map(\.id) + incident.findings.borrowed.map { $0.id }
+    return Set(ids + incident.unresolvedIssues.map(\.id)).flatMap { taskOrder[$0] ?? [] }.sorted()
+  }
+
+  /// The time until which further consequences are to be expected, so that the end is not announced before it.
+  func settlement(of incident: Incident) -> Int64 {
+    let settled = facts.settlement(of: incident.nodeProblems)
+    let starts = incident.harmfulFindings.filter { $0.calls == nil && !$0.isEmptyService }.map(
+      \.start)
+    guard let first = starts.min(), let last = starts.max(),
+      last > (incident.nodeProblems.interval.to ?? first) + Self.unfoldingMs
+    else { return settled }
+    return max(settled, last + Self.quietMs)
+  }
+
+  /// The worst of its parts, as corrected by the harm.
+  private func severity(of incident: Incident) -> Severity {
+    if !incident.harm.emptiedServices.isEmpty {
+      return .critical
+    }
+    let ofTasks = incident.tasks.filter(\.isCertain).map { $0.severity(among: incident.findings) }
+    let ofLags = incident.unresolvedIssues.filter(\.isLag).map(\.severity)
+    let all = incident.nodeProblems.map(\.minSeverity) + ofTasks + ofLags
+    let worst = all.reduce(incident.findings.first?.severity ?? .notice, max)
+    return worst == .critical && hasPassedWithoutHarm(incident) ? .warning : worst
+  }
+
+  /// True for a fault of the cluster that is over, and after which Nacos repaired every list in its usual time.
+  private func hasPassedWithoutHarm(_ incident: Incident) -> Bool {
+    let writers = facts.scope.writers
+    // These hurt the configuration and the node's own data, which no list shows.
+    let isMeasured = incident.nodeProblems.allSatisfy {
+      $0.kind != .database && $0.kind != .diskFull && $0.pod == nil && !$0.isFromAnswers
+    }
+    var isBrief: Bool {
+      incident.wrongListings.byInstance.first?.longestMs ?? 0 <= Tolerance().split
+    }
+    return incident.kind == .nodeProblem && incident.isOver && isMeasured
+      && !incident.harmfulFindings.contains {
+        $0.severity == .critical || $0.calls != nil || $0.isEmptyService
+      } && writers.count > 1
+      && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) } && isBrief
+  }
+
+  /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.
+  private func mainFirst(operationsOf incident: Incident) -> [Facts.Operation] {
+    guard incident.operations.count > 1 else { return incident.operations }
+    let open = Set(incident.unresolvedIssues.filter { !$0.isUnnamed }.map(\.operation))
+    var severities: [String: Int] = [:]
+    incident.findings.borrowed.visit { one in
+      for id in one.evidence where severities[id] == nil { severities[id] = one.severity.rank }
+    }
+    // Failed calls open the summary, so it should go on with an instance of the same service.
+    let called = Set(incident.findings.borrowed.map { $0.calls?.service }.compactMap(\.self))
+    let contradicted = Dictionary(
+      grouping: incident.wrongListings.borrowed.filter { $0.isCertain && !$0.operations.isEmpty }
+    ) { $0.operations[0] }
+    func weight(_ one: Facts.Operation) -> (Int, Int, Int, Int, Int64, Int) {
+      let lags = one.effects.compactMap(\.lag)
+      let certain = lags.filter {
+        $0.isCertain && (incident.harm.isEmpty || contradicted[one.id] != nil)
+      }
+      let wasCalled = !certain.isEmpty && one.subject.service.map(called.contains) == true
+      return (
+        certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
+        open.contains(one.id) ? 1 : 0, wasCalled ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
+        contradicted[one.id]?.longestMs ?? lags.map(\.milliseconds).max() ?? 0,
+        one.evidence.compactMap { severities[$0] }.max() ?? 0
+      )
+    }
+    return incident.operations.sorted(on: weight, by: >)
+  }
+
+  private func kind(of incident: Incident) -> Incident.Kind {
+    if !incident.nodeProblems.isEmpty { return .nodeProblem }
+    if incident.malfunction != nil { return .other }
+    if incident.departure != nil { return .hostLeft }
+    let faults = incident.findings.borrowed.filter { $0.severity >= .warning && !$0.isEmptyService }
+    let hasFailed =
+      incident.operations.contains(where: \.hasLag)
+      || incident.unresolvedIssues.contains { $0.operation != nil }
+      || faults.contains(where: \.isAboutOperation)
+    if hasFailed, !incident.operations.isEmpty { return .operation }
+    if incident.findings.borrowed.contains(where: { $0.calls != nil }) { return .failedCalls }
+    let isEmpty =
+      incident.unresolvedIssues.contains { $0.kind == .empty }
+      || incident.findings.borrowed.contains { $0.isEmptyService }
+    if isEmpty, faults.isEmpty { return .emptyService }
+    let isError =
+      incident.findings.first?.isLoggedError == true && faults.allSatisfy(\.isLoggedError)
+    return isError ? .loggedError : .other
+  }
+
+  private func interval(of incident: Incident) -> Facts.Interval {
+    var all = incident.nodeProblems.map(\.interval)
+    all += (incident.departure?.instances ?? []).map {
+      Facts.Interval(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt)
+    }
+    all += incident.unresolvedIssues.map { Facts.Interval(from: $0.since, to: $0.since) }
+    all += incident.operations.map { Facts.Interval(from: $0.began, to: $0.began) }
+    if !incident.wrongListings.isEmpty { all.append(incident.wrongListings.interval) }
+    // A consequence that never heals, such as repeated elections, lasts as long as the logs.
+    all += incident.findings.borrowed.filter {
+      $0.severity >= .warning && (incident.nodeProblems.isEmpty || $0.healed != false)
+    }.map(\.interval)
+    var interval = Facts.Interval(
+      around: all.isEmpty ? incident.findings.map(\.interval) : all)
+    if !incident.isOver, incident.kind != .loggedError {
+      interval.to = facts.scope.shutdown ?? facts.scope.span.to ?? interval.to
+    }
+    return interval
+  }
+}

@@ -1,0 +1,258 @@
+import Detectors
+import Analysis
+import Primitives
+
+/// Decides which node problems, findings, operations and unresolved issues belong together.
+///
+/// Trouble at the same time is one incident, unless two independent causes are shown or the subjects have nothing to do
+/// with each other. This is a union-find structure in which a set has at most one cause, so the strongest links come first.
+struct IncidentLinks {
+  /// An element of the assessment by its index; `problems` and `departure` index the arrays of this type.
+  enum Member: Hashable {
+    case problems(Int)
+    case departure(Int)
+    case finding(Int)
+    case operation(Int)
+    case issue(Int)
+    case listing(Int)
+
+    var isCause: Bool {
+      switch self {
+      case .problems, .departure: true
+      case .finding, .operation, .issue, .listing: false
+      }
+    }
+  }
+
+  let problemGroups: [[Facts.NodeProblem]]
+  private(set) var departures: [HostDeparture] = []
+  private let facts: Facts
+  /// In order of start time.
+  private let troubles: [Trouble]
+  private var parents: [Member: Member] = [:]
+  /// The kind of mistake that explains a set without any fault of the cluster, by its root.
+  private var ownCauses: [Member: String] = [:]
+  /// The node problems, by the time in which they can have effects.
+  private let blockers: IntervalIndex<Blocker>
+
+  private typealias Blocker = (problem: Facts.NodeProblem, blockage: Blockage, group: Int)
+
+  init(_ facts: Facts) {
+    self.facts = facts
+    problemGroups = facts.causeGroups
+    let all = problemGroups.enumerated().flatMap { group, problems in
+      problems.map { Blocker($0, $0.blockage, group) }
+    }
+    blockers = IntervalIndex(all) { one in
+      one.blockage.window(for: NodeChannel.allCases).map {
+        Facts.Interval($0.lowerBound, $0.upperBound)
+      } ?? one.problem.interval
+    }
+    troubles = Trouble.all(in: facts)
+    for trouble in troubles { ownCauses[trouble.member] = trouble.ownCause }
+    linkReferences()
+    linkWrongListings()
+    linkSleeps()
+    linkDepartures()
+    link(troubles, by: \.subjects)
+    linkToNodeProblems()
+    linkToMalfunctions()
+    var unexplained = troubles
+    unexplained.removeAll { root($0.member).isCause }
+    link(unexplained, by: \.circumstances)
+  }
+
+  /// The sets of related members; an operation that went well and is related to nothing is left out.
+  mutating func sets() -> [[Member]] {
+    var all = problemGroups.indices.map(Member.problems) + departures.indices.map(Member.departure)
+    var (findings, operations): (Set<Int>, Set<Int>) = ([], [])
+    for member in troubles.lazy.filter(\.standsAlone).map(\.member) + Array(parents.keys) {
+      if case .finding(let index) = member { findings.insert(index) }
+      if case .operation(let index) = member { operations.insert(index) }
+    }
+    all += facts.unresolvedIssues.indices.map(Member.issue)
+    all += findings.sorted().map(Member.finding) + operations.sorted().map(Member.operation)
+    all += facts.wrongListings.indices.map(Member.listing)
+    return all.grouped { root($0) }
+  }
+
+  // MARK: what the analysis has shown
+
+  /// Links what names its node problem or its operation, or cites one of their lines.
+  private mutating func linkReferences() {
+    let (findings, operations) = (facts.findings, facts.operations)
+    let candidates = troubles.compactMap(\.findingIndex)
+    var causes: [String?: Member] = [:]
+    if !problemGroups.isEmpty {
+      let indices = facts.consequenceIndices
+      let byNodes = Dictionary(grouping: candidates) { findings[$0].nodes.affected }
+      for (group, problems) in problemGroups.enumerated() {
+        for problem in problems {
+          causes[problem.id] = .problems(group)
+          let reasons = (problem.isOver ? [] : byNodes[problem.nodes] ?? []).filter {
+            problem.isExplained(by: findings[$0])
+          }
+          for index in problem.findings.compactMap({ indices[$0] }) + reasons {
+            join(.finding(index), .problems(group), isShown: true)
+          }
+        }
+      }
+    }
+    let openIDs = Set(facts.unresolvedIssues.compactMap(\.operation))
+    let citedIDs = Set(candidates.flatMap { findings[$0].evidence })
+    var byID: [String?: Member] = [:]
+    var byEvidence: [String: Int] = [:]
+    for index in operations.indices.reversed() {
+      if openIDs.contains(operations[index].id) { byID[operations[index].id] = .operation(index) }
+      guard operations[index].kind != .register || operations[index].status ?? 0 >= 400 else {
+        continue
+      }
+      for id in operations[index].evidence where citedIDs.contains(id) { byEvidence[id] = index }
+    }
+    for case .operation(let index) in troubles.map(\.member) {
+      for effect in operations[index].effects {
+        join(.operation(index), effect.lag.flatMap { causes[$0.cause] }, isShown: true)
+      }
+    }
+    for (index, issue) in facts.unresolvedIssues.enumerated() {
+      join(.issue(index), causes[issue.cause], isShown: true)
+      join(.issue(index), byID[issue.operation], isShown: true)
+    }
+    for index in candidates {
+      let cited = findings[index].evidence.compactMap { byEvidence[$0] }.filter {
+        operations[$0].subject.service == findings[index].subject.service
+      }
+      join(.finding(index), cited.min().map(Member.operation), isShown: true)
+    }
+  }
+
+  /// Links each wrong listing to its finding, its node problem and its requests.
+  private mutating func linkWrongListings() {
+    let rows = facts.wrongListings
+    guard !rows.isEmpty else { return }
+    var members: [String: Member] = [:]
+    for index in troubles.compactMap(\.findingIndex) {
+      members[facts.findings[index].id] = .finding(index)
+    }
+    for (group, problems) in problemGroups.enumerated() {
+      for problem in problems { members[problem.id] = .problems(group) }
+    }
+    let asked = Set(rows.borrowed.map { $0.operations }.joined())
+    for index in facts.operations.borrowed.indices(where: { asked.contains($0.id) }) {
+      members[facts.operations[index].id] = .operation(index)
+    }
+    let issues = Dictionary(grouping: facts.unresolvedIssues.indices) {
+      facts.unresolvedIssues[$0].subject.instanceOnly
+    }
+    for (index, row) in rows.enumerated() {
+      for case let id? in [row.cause, row.finding] + row.operations {
+        join(.listing(index), members[id], isShown: true)
+      }
+      if !row.isOver {
+        join(
+          .listing(index), issues[row.subject.instanceOnly]?.first.map(Member.issue), isShown: true)
+      }
+    }
+  }
+
+  /// Links the instances that were missing after a node woke to the finding about its sleep.
+  private mutating func linkSleeps() {
+    let rows = facts.wrongListings
+    for index in troubles.compactMap(\.findingIndex)
+    where facts.findings[index].matches(.instanceExpired, .slept) {
+      let waking = facts.findings[index].interval
+      for row in rows.borrowed.indices(where: {
+        $0.kind == .missing && waking.isNear($0.from, within: Tolerance.oneExpiry)
+      }) {
+        join(.listing(row), .finding(index), isShown: true)
+      }
+    }
+  }
+
+  /// Makes the latest departure of each host, and earlier ones that left a service empty, the cause of what followed.
+  private mutating func linkDepartures() {
+    let all = HostDeparture.all(in: facts.timelines).filter { departure in
+      !blockers.values(at: departure.at, within: 0).contains {
+        $0.blockage.explains([.clients, .distro], at: Instant(departure.at))
+      }
+    }
+    for (departure, members) in HostDeparture.consequences(of: all, in: facts)
+    where !members.contains(where: { root($0).isCause }) {
+      for member in members { join(member, .departure(departures.count), isShown: true) }
+      departures.append(departure)
+    }
+  }
+
+  // MARK: what happened at the same time
+
+  private mutating func link(_ troubles: [Trouble], by relations: (Trouble) -> [Trouble.Relation]) {
+    var coincidences = Coincidences<Trouble.Key, Member>()
+    for trouble in troubles {
+      for one in relations(trouble) {
+        coincidences.add(
+          trouble.member, one.key, from: trouble.start, until: one.until, leads: one.leads)
+      }
+    }
+    for (one, other) in coincidences.pairs { join(one, other) }
+  }
+
+  /// Links each trouble to the latest node problem that blocks what it needs, or else to one that lasts when it begins.
+  private mutating func linkToNodeProblems() {
+    guard !problemGroups.isEmpty else { return }
+    for trouble in troubles where !trouble.needs.isEmpty && !root(trouble.member).isCause {
+      let near = blockers.values(at: trouble.start, within: 0).filter {
+        !$0.problem.isMinor && !$0.blockage.isLongUnderWay(at: Instant(trouble.start))
+      }
+      func explains(_ blocker: Blocker, _ needs: [NodeChannel]) -> Bool {
+        // What goes on after the recovery has a cause of its own.
+        [trouble.start, trouble.lastLine ?? trouble.start].allSatisfy {
+          blocker.blockage.explains(needs, at: Instant($0))
+        }
+      }
+      let blocker =
+        near.first { explains($0, trouble.needs) }
+        ?? near.first {
+          trouble.isSevere && explains($0, NodeChannel.immediate)
+            && !$0.blockage.isFading(at: Instant(trouble.start))
+        }
+      join(trouble.member, blocker.map { .problems($0.group) })
+    }
+  }
+
+  /// Links what went wrong while changes did not work in the whole cluster.
+  private mutating func linkToMalfunctions() {
+    for index in facts.findings.borrowed.indices(where: { $0.breaksChanges }) {
+      let period = facts.findings[index].interval
+      for trouble in troubles
+      where trouble.isSevere && period.isNear(trouble.start, within: Tolerance.recovery) {
+        join(trouble.member, .finding(index))
+      }
+    }
+  }
+
+  // MARK: union-find
+
+  /// Joins two sets unless each has a cause; if the link `isShown`, a mistake does not count as one.
+  private mutating func join(_ one: Member, _ other: Member?, isShown: Bool = false) {
+    guard let other else { return }
+    let (first, second) = (root(one), root(other))
+    let (parent, child) = first.isCause ? (first, second) : (second, first)
+    guard !child.isCause else { return }
+    if let mistake = ownCauses[child] {
+      guard isShown || !parent.isCause && ownCauses[parent] ?? mistake == mistake else { return }
+      if !parent.isCause { ownCauses[parent] = mistake }
+    }
+    parents[child] = parent
+    parents[parent] = parent
+  }
+
+  private mutating func root(_ member: Member) -> Member {
+    var member = member
+    while let parent = parents[member], parent != member {
+      let next = parents[parent] ?? parent
+      parents[member] = next
+      member = next
+    }
+    return member
+  }
+}

@@ -1,0 +1,282 @@
+package import Analysis
+import Detectors
+package import Primitives
+
+/// The result of an analysis, as described by the schema `nacoscope.report/1`.
+///
+/// Times are milliseconds since the epoch on the reference node's clock unless noted. Lists are sorted, so equal runs
+/// give equal values.
+package struct Facts: Sendable {
+  package var tool = ToolInfo()
+  /// The cluster name given by the user, if any.
+  package var cluster: InputText?
+  /// The context of `kubectl` through which the pods were read.
+  package var context: InputText?
+  package var span = Interval()
+  package var nodes: [Node] = [] { didSet { input = InputKind(self) } }
+  /// The members of the cluster when the logs end, or as they answered.
+  package var members: [Member] = []
+  /// The number of members whose logs were not given; not part of the JSON report.
+  var unreadMemberCount = 0
+  package var operations: [Operation] = []
+  /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
+  /// them.
+  package var uncited: [Operation.Kind: Int] = [:]
+  package var findings: [Finding] = []
+  /// Whether the report covers node problems and unresolved issues; JSON reports of older releases do not.
+  package var includesNodeProblems = true
+  /// Problems of nodes and network links, ordered by start time.
+  package var nodeProblems: [NodeProblem] = []
+  /// The time at which the whole cluster was shut down, in ms since the epoch; nil if it is still running.
+  package var shutdown: Int64?
+  /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
+  package var gaveUpStarting = false
+  /// True if the logs show that the servers run standalone; not part of the JSON report.
+  var isStandalone = false
+  /// Nodes still starting when their logs end, with the time the start began; not part of the JSON report.
+  package var starting: [(node: InputText, since: Int64)] = []
+  /// Whether the latest logged start succeeded, by application name; not part of the JSON report.
+  package var lastStarts: [InputText: Bool] = [:]
+  /// Issues that are unresolved when the logs end, the most important first.
+  package var unresolvedIssues: [UnresolvedIssue] = []
+  /// The failed clicks that were probably repeated; `about` makes them issues of the instances that are still online.
+  var retriedClicks: [UnresolvedIssue] = []
+  /// The visibility history on each node of instances that were removed or taken offline.
+  package var timelines: [Timeline] = []
+  /// In order of start time.
+  package var wrongListings: [WrongListing] = []
+  /// The applications that hold lists or made failed calls; not part of the JSON report.
+  package var consumers: [Consumer] = []
+  /// The present state of the instances, if it was asked for; not part of the JSON report.
+  package var status: ClusterStatus?
+  /// The numbers of instances, if metrics are written; not part of the JSON report.
+  package var instanceCounts: InstanceCounts?
+  /// The name that `about` narrowed the report to; not part of the JSON report.
+  var askedName: InputText?
+  package var sync: [SyncStatistics] = []
+  package var notEvaluable: [UnevaluatedRule] = []
+  package var harmless: [PatternSummary] = []
+  /// The reason why each logged error is or is not a task, for `-v`; not part of the JSON report.
+  package var errorDecisions: [ErrorDecision] = []
+  /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
+  package var meanings: [PatternSummary] = []
+  /// True if one of `meanings` is a change of the registry.
+  package var showsChange = false
+  /// The conclusions from the heartbeats and syncs in a few lines.
+  package var readings: [Message] = []
+  package private(set) var input = InputKind.nothing(.applications)
+  /// True if dated application lines are followed by lines that have only a time of day.
+  var endsUndated: Bool {
+    input.logs == .applications && span.to.map(SyntheticTime.holds) == false
+      && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
+  }
+  package var unmatched: [UnmatchedLineGroup] = []
+  /// The pasted or saved HTTP responses; not part of the JSON report.
+  package var responses = Responses() { didSet { input = InputKind(self) } }
+  /// Set if the members were asked; not part of the JSON report.
+  package var registry: RegistrySummary? { didSet { input = InputKind(self) } }
+  /// How to ask the nodes for an instance list; not part of the JSON report.
+  var listCommand = InstanceListCommand()
+  package var inputProblems: [InputProblem] = []
+  /// Input byte counts by outcome (parsed, skipped and so on).
+  package var coverage = ByteTotals()
+  /// Files that were found but not read as logs, sorted by reason and name.
+  package var skipped: [SkippedInput] = []
+  /// Records that were read too late to be sorted into the merged timeline, by node and file.
+  package var late: [LateRecordSummary] = []
+  package var evidence: Citations = []
+  /// The number of elements omitted from each truncated list, by list name.
+  package var omittedCounts: [String: Int] = [:]
+  /// Names of the applications whose logs were analysed together with the server logs.
+  package var applications: [InputText] = []
+  /// Nodes whose logs could not be read at all, sorted by name.
+  package var unreadNodes: [UnreadNode] = []
+  /// The nodes of a live run whose logs no longer arrive.
+  package var disconnectedNodes: [InputText] = []
+  /// The log locations of each cluster if several were found, the analysed one first.
+  ///
+  /// Users learn of the other clusters through `inputProblems`.
+  package var clusters: [[InputText]] = []
+  /// The time range of logs skipped because they end long before the others begin, or nil.
+  ///
+  /// Times are the logged ones read as UTC, in ms.
+  package var older: Interval?
+  /// True if a live run has dropped what was over before `span`, so that only open problems are older.
+  package var isRolling = false
+  /// Set if the report lacks the finished results of a live run, which were over before this time; not part of the JSON report.
+  package var recentSince: Int64?
+  /// Earlier nacoscope outputs that were found among the logs and skipped.
+  ///
+  /// No other part of the report may depend on them, or a second run would give a different result.
+  package var ownOutputs: [InputText] = []
+  /// Acknowledged problems, in the order of the `--known` file.
+  package var known: [KnownIssue] = []
+  /// Command-line options that exclude something from the report.
+  package var filters: [Filter] = []
+  /// The time that `--since` and `--until` select, with the problems that reach beyond it; not part of the JSON report.
+  var selectedSpan = Interval()
+  /// The time given with `--until`, if the logs go on after it; not part of the JSON report.
+  var until: Int64?
+  /// True if a time range or an incident was selected, and that hides no task; not part of the JSON report.
+  var showsAllTasks = false
+  /// The numbers of the incidents before the first filter; nil without a filter.
+  var unfilteredNumbers: IncidentNumbers?
+  /// The actual time range of the logs if no line lies between `--since` and `--until`.
+  ///
+  /// When this is set, the rest of the report is not meaningful.
+  package var actualLogRange: LogTimeRange?
+  /// The sources and result-changing options from the command line, for the "how to reproduce" section.
+  package var arguments: [InputText] = []
+  /// Sorted locations of the logs, used to reopen cited files.
+  package var sources: [Source] = []
+
+  package init() {}
+
+  package struct ToolInfo: Sendable {
+    package var name = "nacoscope"
+    package var version = ""
+    package var pcre2 = ""
+    /// SHA-256 of the pattern set, hex.
+    package var patterns = ""
+  }
+
+  package struct Node: Sendable {
+    package var id: InputText = ""
+    package var addresses: [InputText] = []
+    /// The Nacos version that the node ran last, and how it was determined.
+    package var version: (value: InputText, basis: InputText)?
+    /// Earlier Nacos versions of the node, oldest first, according to its startup lines.
+    package var formerVersions: [InputText] = []
+    package var zone: [Zone] = []
+    package var clock: ClockOffset?
+    package var logs: [LogCoverage] = []
+    /// The time of the newest line, on the node's own clock; not part of the JSON report.
+    package var newest: Int64?
+    /// What the node's lane in a chart shows, by kind and then by time; not part of the JSON report.
+    var activity: [Activity] = []
+    /// The longest stall of a second or more in the last 15 minutes, or 0; nil if the logs would not show one.
+    package var longestRecentStallMs: Int64?
+    package init() {}
+
+    struct Activity: Sendable {
+      enum Kind: Sendable { case stall, collection, restart }
+
+      var kind: Kind
+      var from: Int64
+      var to: Int64
+    }
+  }
+
+  package struct Zone: Sendable {
+    /// The UTC offset, such as `+08:00`.
+    package var offset: String
+    package var basis: TimeZoneBasis
+    package var from: Int64?
+    package init(offset: String, basis: TimeZoneBasis, from: Int64?) {
+      self.offset = offset
+      self.basis = basis
+      self.from = from
+    }
+
+    /// The offset in minutes east of UTC; nil unless it has the form `+08:00`, `+0800` or `Z`.
+    package var minutes: Int? {
+      if offset == "Z" || offset == "UTC" { return 0 }
+      let digits = offset.filter(\.isNumber)
+      guard digits.utf8.count == 4, let number = Int(digits) else { return nil }
+      let minutes = number / 100 * 60 + number % 100
+      return offset.hasPrefix("+") ? minutes : offset.hasPrefix("-") ? -minutes : nil
+    }
+  }
+
+  package typealias ClockOffset = (
+    reference: InputText, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int
+  )
+
+  package struct LogCoverage: Sendable {
+    package var log = ""
+    package var files = 0
+    package var bytes: Int64 = 0
+    package var records: Int64 = 0
+    /// Number of records matched by a pattern that emits an event.
+    package var matched: Int64 = 0
+    /// Number of records matched by a pattern that emits no event, so that no rule uses them.
+    package var known: Int64 = 0
+    package var unmatched: Int64 = 0
+    package var span = Interval()
+    package var gaps: [Interval] = []
+    /// True if the log's appender drops records under load.
+    package var lossy = false
+    package init() {}
+  }
+
+  package struct SyncStatistics: Sendable {
+    package var from: InputText = ""
+    package var to: InputText = ""
+    package var kind = "distro"
+    package var count = 0
+    package var p50Ms = 0
+    package var p95Ms = 0
+    package var p99Ms = 0
+    package var maxMs = 0
+    package var failed = 0
+    package var unfinished = 0
+    /// The median delay of the sends that were not slow; not part of the JSON report.
+    package var usualMs = 0
+    /// The periods of slow or failed sends; not part of the JSON report.
+    package var degradations: [SyncDegradation] = []
+    package init() {}
+  }
+
+  package struct UnevaluatedRule: Sendable {
+    package var rule = ""
+    package var node: InputText?
+    package var reason = Message()
+    package var remedy = Message()
+  }
+
+  package typealias PatternSummary = (pattern: String, count: Int, says: Message)
+
+  package struct UnmatchedLineGroup: Sendable {
+    package var log = ""
+    package var shape: InputText = ""
+    package var count = 0
+    /// True if `count` is exact, false if there may be more such lines than were counted.
+    package var isExact = true
+    package var example: String?
+  }
+
+  package struct InputProblem: Sendable {
+    package var source: InputText = ""
+    package var message = Message()
+    /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
+    package var isRejection = false
+    /// Whether this run cannot read the format of the input; not part of the JSON report.
+    package var isUnsupportedFormat = false
+    /// True if some lines were lost and the log is read on; not part of the JSON report.
+    package var isPastLoss = false
+    /// Whether `unreadNodes` has this problem too; not part of the JSON report.
+    package var isUnreadNode = false
+    /// True if the input was read, but a table of the analysis was full; not part of the JSON report.
+    package var isFullTable = false
+    /// True if every member answered, but the answers may lack instances; not part of the JSON report.
+    package var isDoubt = false
+  }
+
+  package struct Evidence: Sendable {
+    package var id = ""
+    package var node: InputText = ""
+    /// Path as given or found, relative to the source's parent: `node1/logs/naming-server.log`.
+    package var file: InputText = ""
+    package var member: InputText?
+    package var line = 0
+    package var offset: Int64 = 0
+    package var length: Int64 = 0
+    package var sha256 = ""
+    /// The record's time on the reference clock, in ms since the epoch; nil if it has no timestamp.
+    package var at: Int64?
+    /// The timestamp exactly as logged.
+    package var written = ""
+    /// The record's raw text, limited in length.
+    package var text: InputText = ""
+  }
+}

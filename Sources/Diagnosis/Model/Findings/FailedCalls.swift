@@ -1,0 +1,65 @@
+package import Detectors
+package import Primitives
+
+extension Facts {
+  /// The failed calls of one consumer to one instance during one outage.
+  package struct FailedCalls: Sendable, Equatable {
+    package typealias Cause = Detectors.FailedCalls.Cause
+
+    /// A step between the end of a provider and the last call to it that took longer than usual.
+    package struct Stage: Sendable, Equatable {
+      package var cause: Cause
+      package var milliseconds: Int64
+
+      package init(cause: Cause, milliseconds: Int64) {
+        (self.cause, self.milliseconds) = (cause, milliseconds)
+      }
+    }
+
+    package var consumer: InputText = ""
+    package var service: InputText?
+    /// The `ip:port` that was called; nil if the logs do not show it.
+    package var instance: InputText?
+    /// True if the errors name only the service, and the address follows from the consumer's list.
+    package var isInferred = false
+    package var count = 0
+    package var first: Int64 = 0
+    package var last: Int64 = 0
+    /// The library that made the calls.
+    package var client = ""
+    /// How the calls failed.
+    package var failure = ""
+    /// When the provider stopped; nil unless a log shows it.
+    package var stoppedAt: Int64?
+    /// When the first node dropped the instance.
+    package var nodesDroppedAt: Int64?
+    /// The node from which the consumer got its list.
+    package var node: InputText?
+    package var nodeDroppedAt: Int64?
+    /// When the consumer's Nacos client stopped listing the instance as healthy.
+    package var droppedAt: Int64?
+    /// The slow stages, in the order in which they happened.
+    package var stages: [Stage] = []
+
+    package init(
+      consumer: InputText = "", service: InputText? = nil, instance: InputText? = nil,
+      isInferred: Bool = false, count: Int = 0, first: Int64 = 0, last: Int64 = 0,
+      client: String = "", failure: String = "", stoppedAt: Int64? = nil,
+      nodesDroppedAt: Int64? = nil, node: InputText? = nil, nodeDroppedAt: Int64? = nil,
+      droppedAt: Int64? = nil, stages: [Stage] = []
+    ) {
+      (self.consumer, self.service, self.instance) = (consumer, service, instance)
+      (self.isInferred, self.count, self.first) = (isInferred, count, first)
+      (self.last, self.client, self.failure) = (last, client, failure)
+      (self.stoppedAt, self.nodesDroppedAt, self.node) = (stoppedAt, nodesDroppedAt, node)
+      (self.nodeDroppedAt, self.droppedAt, self.stages) = (nodeDroppedAt, droppedAt, stages)
+    }
+
+    package var causes: [Cause] { stages.map(\.cause) }
+  }
+}
+
+extension [Facts.Finding] {
+  /// The number of failed calls in all findings.
+  package var callCount: Int { reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+}

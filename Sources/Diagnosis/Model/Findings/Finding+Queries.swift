@@ -1,0 +1,104 @@
+import Analysis
+package import Detectors
+import Primitives
+
+extension Facts.Finding {
+  /// True if the finding is of that rule and, if one is given, that variant.
+  package func matches(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
+    self.rule == rule.rawValue && (variant == nil || self.variant == variant?.rawValue)
+  }
+
+  package var start: Int64 { interval.from ?? interval.to ?? 0 }
+
+  /// True for a setting or limitation that holds all the time, as opposed to something that happened.
+  var isStandingRisk: Bool {
+    isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
+      || matches(.upgradeUnfinished) || matches(.switchChanged) || isRisk
+  }
+
+  /// True for instances that a fault has cut off, while they are harm.
+  package var isOngoingDrop: Bool { healed == false && matches(.providersVanished) }
+
+  /// True if it is also about clients whose instances no line names.
+  package var hasUnnamedInstances: Bool { instances.contains { $0.subject.service == nil } }
+
+  /// True for a warning about what can break later, which is no task and changes no exit status.
+  package var isRisk: Bool { matches(.clusterRisk) }
+
+  /// True if the finding reports that several instances of one host left together.
+  package var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
+
+  var isRaftError: Bool {
+    variant.hasPrefix("alipay-jraft.") || variant.hasPrefix("protocol-raft.")
+  }
+
+  /// True for an error of raft itself, or of a change that raft did not take.
+  var isRaftSymptom: Bool {
+    isRaftError || variant == "naming-server.metadata-failed"
+      || reason == "reasons-server.metadata-operation"
+  }
+
+  /// True if a node kept an old state of an instance.
+  var isStaleListing: Bool {
+    matches(.syncMissing) || matches(.syncDelay) || matches(.splitView) || matches(.wrongListing)
+      || isFromAnswers
+  }
+
+  /// True if a problem of any node can bring it about; failed calls and services that were emptied on request have their
+  /// own explanation.
+  var dependsOnCluster: Bool {
+    if let calls { return calls.has(.nodeBehind) }
+    if isEmptyService, nodes.operated != nil { return false }
+    return !hasOwnCause && disposition != .harmless && (!needs.isEmpty || !isAboutInstance)
+  }
+
+  /// True for a malfunction that can make any request fail or arrive late.
+  var breaksChanges: Bool { matches(.syncBehind) || matches(.ownerUnreachable, .main) }
+
+  package var isRaftOutage: Bool {
+    matches(.raftGroupStuck) || matches(.raftNoLeader) || matches(.raftMemberMissing)
+  }
+
+  /// True for a bad result of an operation that would be the same in a healthy cluster.
+  var hasOwnCause: Bool {
+    matches(.heartbeatAfterOffline) || matches(.deleteHadNoEffect)
+      || matches(.operationMissedTarget)
+  }
+
+  /// True if the finding reports that an operation failed, was late or was undone.
+  package var isAboutOperation: Bool {
+    switch knownRule {
+    case .offlineForgotten, .offlineInherited, .offlineLostInBurst, .offlineRecordExpired,
+      .operationFailed, .reregisteredAfterOffline, .undoneByPeer, .writeNotForwarded, .syncDelay,
+      .syncMissing, .splitView:
+      true
+    default: hasOwnCause
+    }
+  }
+
+  /// True if the finding comes from the answers of the members, not from logs.
+  package var isFromAnswers: Bool { matches(.listsDiffer) }
+
+  /// The start of its latest occurrence, as far as that is known.
+  var latestStart: Int64 { (wasEmptyAgain ? lastEmptiedAt : recurredAt) ?? start }
+
+  /// The start of the last period in which a service had no instance.
+  package var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured[.emptyMs] ?? 0) } }
+}
+
+extension Facts.FailedCalls {
+  package func has(_ cause: FailedCalls.Cause) -> Bool { stages.contains { $0.cause == cause } }
+}
+
+extension Facts.Finding {
+  /// Sorts by severity, then by certainty, then by start.
+  fileprivate var weight: (Int, Int, Int64, String) {
+    (-severity.rank, verdict == .proved ? 0 : verdict == .likely ? 1 : 2, interval.from ?? .min, id)
+  }
+
+  package func isWorse(than other: Self) -> Bool { weight < other.weight }
+}
+
+extension [Facts.Finding] {
+  package var worstFirst: Self { sorted(on: { $0.weight }, by: <) }
+}

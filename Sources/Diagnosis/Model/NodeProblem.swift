@@ -1,0 +1,237 @@
+package import Analysis
+package import Detectors
+package import Primitives
+
+extension Facts {
+  /// A problem of nodes or network links, with the findings that it caused.
+  package struct NodeProblem: Sendable {
+    package var id = ""
+    /// Nil in a stored report whose kind this release does not know.
+    package var kind: Analysis.NodeProblem.Kind?
+    /// The node that was paused, down or common to all broken links; otherwise both ends of the link.
+    package var nodes: [InputText] = []
+    package var interval = Interval()
+    /// True if the problem ended before the logs do.
+    package var isOver = false
+    package internal(set) var verdict = Certainty.possible
+    package var title = Message()
+    package var text = Message()
+    package var advice: [Message] = []
+    /// The choice of texts, and the port that they name; not part of the JSON report.
+    package var wording: (key: String, port: Int)?
+    /// True if the node was shut down cleanly, or has left the cluster; not part of the JSON report.
+    package var isOrderly = false
+    /// True if the node was removed from the members; not part of the JSON report.
+    package var hasLeft = false
+    /// True for maintenance that has gone as it should; not part of the JSON report.
+    package var isPlanned = false
+    /// True for a closed port without any sign of recovery; not part of the JSON report.
+    package var isPortStillClosed = false
+    /// True if the interval spans several pauses; not part of the JSON report.
+    package var isIntermittent = false
+    package var evidence: [String] = []
+    /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
+    package var missingInstances: [MissingInstance] = []
+    /// Ids of the findings that this problem caused.
+    package var findings: [String] = []
+    /// The causes that nothing excludes, if there are several.
+    package var candidates: [NodeCause] = []
+    /// A shell command that repairs the problem; the JSON report has it under `tasks`.
+    package var command: InputText?
+    /// True if answers of the members show the problem, and no log does; not part of the JSON report.
+    package var isFromAnswers = false
+    /// The severity without any consequence; not part of the JSON report.
+    package internal(set) var minSeverity = Severity.notice
+    /// Set if the status of a pod shows the problem; not part of the JSON report.
+    package var pod: PodEvent?
+    /// The cause, if only one remains.
+    package var cause: NodeCause?
+    /// Who reached whom; empty unless the problem is one of the network of three to nine nodes.
+    package var reach: [Reach] = []
+    /// The number of members when it began; not part of the JSON report.
+    package var memberCount = 3
+    /// When the fault itself ended, if the nodes needed longer to recover from it.
+    package var repairedAt: Int64?
+    /// When the node was removed from the members during the problem; not part of the JSON report.
+    package var removedAt: Int64?
+
+    package init(
+      id: String = "", kind: Analysis.NodeProblem.Kind? = nil, nodes: [InputText] = [],
+      interval: Interval = Interval(), isOver: Bool = false, verdict: Certainty = .possible,
+      title: Message = Message(), text: Message = Message(), advice: [Message] = [],
+      wording: (key: String, port: Int)? = nil, isOrderly: Bool = false, hasLeft: Bool = false,
+      isPlanned: Bool = false, isPortStillClosed: Bool = false, isIntermittent: Bool = false,
+      evidence: [String] = [], missingInstances: [MissingInstance] = [], findings: [String] = [],
+      candidates: [NodeCause] = [], command: InputText? = nil, isFromAnswers: Bool = false,
+      minSeverity: Severity = .notice, pod: PodEvent? = nil, cause: NodeCause? = nil,
+      reach: [Reach] = [], memberCount: Int = 3
+    ) {
+      (self.id, self.kind, self.nodes) = (id, kind, nodes)
+      (self.interval, self.isOver, self.verdict) = (interval, isOver, verdict)
+      (self.title, self.text, self.advice) = (title, text, advice)
+      (self.wording, self.isOrderly, self.hasLeft) = (wording, isOrderly, hasLeft)
+      (self.isPlanned, self.isPortStillClosed, self.isIntermittent) = (
+        isPlanned, isPortStillClosed, isIntermittent
+      )
+      (self.evidence, self.missingInstances, self.findings) = (evidence, missingInstances, findings)
+      (self.candidates, self.command, self.isFromAnswers) = (candidates, command, isFromAnswers)
+      (self.minSeverity, self.pod, self.cause) = (minSeverity, pod, cause)
+      (self.reach, self.memberCount) = (reach, memberCount)
+    }
+
+    /// The state of both channels from one node to another.
+    package struct Reach: Sendable {
+      package var from: InputText
+      package var to: InputText
+      package var distro: LinkState
+      package var raft: LinkState
+
+      package init(from: InputText, to: InputText, distro: LinkState, raft: LinkState) {
+        (self.from, self.to, self.distro) = (from, to, distro)
+        self.raft = raft
+      }
+    }
+
+    package var start: Int64 { interval.from ?? 0 }
+    /// The end so far, if the problem continues.
+    package var end: Int64 { interval.to ?? start }
+
+    /// The interval without the recovery.
+    package var faultInterval: Interval {
+      Interval(from: interval.from, to: repairedAt ?? interval.to)
+    }
+
+    /// True if the node was shut down cleanly and started again.
+    package var isRestart: Bool { isOrderly && isOver && !hasLeft }
+
+    /// The channels that the problem blocked, and when.
+    var blockage: Blockage {
+      let began = interval.from.map(Instant.init) ?? .distantPast
+      return Blockage(
+        (cause ?? kind?.usualCause)?.definition ?? .unknown, began: began,
+        ended: isOver ? interval.to.map(Instant.init) ?? began : nil, memberCount: memberCount)
+    }
+
+    /// True for a pause whose reason the logs do not show.
+    package var isPlainPause: Bool {
+      kind == .paused && candidates.isEmpty && cause != .longCollection
+    }
+
+    /// True for a slow node that has hurt nobody so far.
+    package var isMild: Bool { kind == .slow && minSeverity < .warning }
+
+    package struct PodEvent: Sendable {
+      package var cause: PodOutage.Cause
+      package var at: Int64
+      package var event: Message
+      /// True if waiting is unlikely to bring the node back.
+      package var isStuck: Bool
+
+      package init(cause: PodOutage.Cause, at: Int64, event: Message, isStuck: Bool) {
+        (self.cause, self.at, self.event) = (cause, at, event)
+        self.isStuck = isStuck
+      }
+    }
+
+    /// - Complexity: O(`findings`) only for a node that is still down or misconfigured
+    func hasReason(among findings: [Finding]) -> Bool {
+      !isOver && (kind == .down || kind == .misconfigured)
+        && findings.borrowed.contains(where: isExplained)
+    }
+
+    /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
+    package func isExplained(by finding: Finding) -> Bool {
+      if kind == .misconfigured, finding.matches(.clusterMisconfigured) {
+        return !isOver && finding.nodes.affected == nodes
+      }
+      guard pod == nil || pod?.cause == .exited || pod?.cause == .created else { return false }
+      return kind == .down && !isOver && finding.severity == .critical && finding.isLoggedError
+        && finding.nodes.affected == nodes
+        && finding.interval.to ?? .min >= interval.from ?? .max
+    }
+  }
+
+  /// An instance that some nodes do not have.
+  package struct MissingInstance: Sendable {
+    package var nodes: [InputText] = []
+    package var subject = Subject()
+
+    package init(nodes: [InputText] = [], subject: Subject = Subject()) {
+      (self.nodes, self.subject) = (nodes, subject)
+    }
+  }
+}
+
+extension Facts.NodeProblem {
+  /// Creates the problem with its cause, certainty and severity, but without id, times and texts.
+  package init(_ problem: NodeProblem, nodes: [InputText], isFromAnswers: Bool) {
+    self.init(
+      kind: problem.kind, nodes: nodes, isOver: problem.isOver, verdict: problem.verdict)
+    isPortStillClosed =
+      problem.kind == .portClosed && !problem.isOver && !problem.isPartlyRecovered && !isFromAnswers
+      && problem.candidates.isEmpty
+    (isOrderly, hasLeft, isPlanned) = (problem.isOrderly, problem.hasLeft, problem.isPlanned)
+    (isIntermittent, candidates) = (problem.isIntermittent, problem.candidates)
+    (self.isFromAnswers, memberCount) = (isFromAnswers, problem.memberCount)
+    if problem.candidates.isEmpty, problem.definition.kind == problem.kind { cause = problem.cause }
+    minSeverity = Self.severity(of: problem, isFromAnswers: isFromAnswers)
+    repairedAt = problem.repairedAt?.milliseconds
+  }
+
+  private static func severity(of problem: NodeProblem, isFromAnswers: Bool) -> Severity {
+    if let outage = problem.pod, outage.isFault {
+      return outage.isRepeated ? .critical : .warning
+    }
+    if isFromAnswers, problem.isPlanned { return .notice }
+    // Answers show no consequence of a fault that stops offlines until somebody tries one.
+    if isFromAnswers, problem.kind != .oldMode {
+      return problem.isRaftOnly && !problem.sparesOfflines ? .critical : .warning
+    }
+    // A slow node without a slow request may be healthy.
+    if problem.isMild, problem.longest == 0 { return .notice }
+    if problem.cause == .longCollection, problem.signs[.runsLate] == true { return .warning }
+    return switch problem.definition.urgency {
+    case .notice: .notice
+    case .warning: .warning
+    case .critical: .critical
+    }
+  }
+
+  /// The node problem as a finding, with the severity of its worst consequence among `all`.
+  /// - Complexity: O(`all`)
+  package func asFinding(among all: [Facts.Finding]) -> Facts.Finding {
+    let caused = Set(findings)
+    return Facts.Finding(
+      id: id, rule: kind?.rawValue ?? "",
+      severity: all.lazy.filter { caused.contains($0.id) }.map(\.severity).reduce(minSeverity, max),
+      verdict: verdict, nodes: Facts.NodeRoles(affected: nodes), interval: interval,
+      healed: isOver, title: title, text: text, advice: advice, evidence: evidence,
+      restsOnAnswers: isFromAnswers)
+  }
+}
+
+extension [Facts.NodeProblem] {
+  /// Ids of the findings that the problems caused.
+  package var consequenceIDs: Set<String> { Set(flatMap(\.findings)) }
+
+  /// The nodes whose outage can have made a client reconnect at this time, or ended then.
+  package func nodesDown(around time: Int64) -> [InputText] {
+    filter { $0.kind == .down && $0.blockage.explains([.clients], at: Instant(time)) }
+      .flatMap(\.nodes).distinct
+  }
+
+  /// The interval that covers all faults, without the recovery from them.
+  package var faultInterval: Facts.Interval {
+    Facts.Interval(around: map(\.faultInterval))
+  }
+
+  /// The interval that covers all problems, which must be sorted by start time.
+  package var interval: Facts.Interval {
+    Facts.Interval(from: first?.interval.from, to: compactMap(\.interval.to).max())
+  }
+}
+
+extension PodOutage {
+  /// True if waiting is unlikely to bring the node back.
+  package var isStuck: Bool { isFault && (isRepeated || restartedAt == nil) }
+}

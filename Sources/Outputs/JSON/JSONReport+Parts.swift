@@ -1,0 +1,336 @@
+import Primitives
+
+/// Encoders for the elements of the JSON report; members follow the order of the schema.
+extension JSONWriter {
+  mutating func node(_ node: Facts.Node) {
+    member("id", node.id)
+    member("addresses", node.addresses)
+    object("version", node.version) { json, version in
+      json.member("value", version.value)
+      json.member("basis", version.basis)
+    }
+    objects("zone", node.zone) { json, zone in
+      json.member("offset", zone.offset)
+      json.member("basis", zone.basis)
+      json.member("from", at: zone.from)
+    }
+    object("clock", node.clock) { json, clock in
+      json.member("reference", clock.reference)
+      json.member("lowMs", clock.lowMs)
+      json.member("highMs", clock.highMs)
+      json.member("pairs", clock.pairs)
+      json.member("appliedMs", clock.appliedMs)
+    }
+    objects("logs", node.logs) { $0.log($1) }
+  }
+
+  private mutating func log(_ log: Facts.LogCoverage) {
+    member("log", log.log)
+    member("files", log.files)
+    member("bytes", log.bytes)
+    member("records", log.records)
+    member("matched", log.matched)
+    member("known", log.known)
+    member("unmatched", log.unmatched)
+    member("span", log.span)
+    objects("gaps", log.gaps) { $0.interval($1) }
+    member("lossy", log.lossy)
+  }
+
+  mutating func operation(_ operation: Facts.Operation) {
+    member("id", operation.id)
+    member("kind", operation.kind)
+    member("subject", operation.subject)
+    member("identified", operation.identified)
+    object("requestedAt", operation.requestedAt) { $0.moment($1) }
+    object("executedAt", operation.executedAt) { $0.moment($1) }
+    object("by", operation.by) { json, by in
+      json.member("address", by.address)
+      json.member("agent", by.agent)
+    }
+    member("via", operation.via)
+    member("status", operation.status)
+    if let weight = operation.weight {
+      object("weight", weight) { json, weight in
+        json.member("from", weight.from)
+        json.member("to", weight.to)
+      }
+    }
+    objects("effects", operation.effects) { $0.effect($1) }
+    objects("differential", operation.differential) { $0.cause($1) }
+    objects("candidates", operation.candidates) { json, candidate in
+      json.member("kind", candidate.kind)
+      json.member("subject", candidate.subject)
+      json.member("verdict", candidate.verdict)
+      json.member("evidence", candidate.evidence)
+    }
+    member("evidence", operation.evidence)
+  }
+
+  private mutating func moment(_ moment: Facts.NodeInterval) {
+    member("node", moment.node)
+    member("interval", moment.interval)
+  }
+
+  private mutating func effect(_ effect: Facts.NodeEffect) {
+    member("node", effect.node)
+    member("state", effect.state.rawValue)
+    member("interval", effect.interval)
+    object("delayMs", effect.delayMs) { json, delay in
+      json.member("low", delay.low)
+      json.member("high", delay.high)
+    }
+    if let lag = effect.lag {
+      object("lag", lag) { json, lag in
+        json.member("ms", lag.milliseconds)
+        json.member("over", lag.isOver)
+        json.member("certain", lag.isCertain)
+        json.member("cause", lag.cause)
+      }
+    }
+    member("basis", effect.basis)
+    member("reason", repeated: effect.reason?.message)
+    member("evidence", effect.evidence)
+  }
+
+  private mutating func cause(_ cause: Facts.Cause) {
+    member("cause", cause.cause.rawValue)
+    member("verdict", cause.verdict.rawValue)
+    member("because", repeated: cause.because)
+    member("evidence", cause.evidence)
+  }
+
+  /// Writes the leading members that identify a finding.
+  mutating func head(of finding: Facts.Finding) {
+    member("id", finding.id)
+    member("rule", finding.rule)
+    member("severity", finding.severity)
+    member("verdict", finding.verdict)
+    member("subject", finding.subject)
+    object("nodes", finding.nodes) { json, nodes in
+      json.member("operated", nodes.operated)
+      json.member("executed", nodes.executed)
+      json.member("owner", nodes.owner)
+      json.member("from", nodes.from)
+      json.member("to", nodes.to)
+      json.member("affected", nodes.affected)
+    }
+    member("interval", finding.interval)
+    member("healed", finding.healed)
+  }
+
+  /// Writes a finding; `known` is the reason from a matching `--known` entry, if any.
+  mutating func finding(_ finding: Facts.Finding, known: InputText?) {
+    head(of: finding)
+    counts("measured", pairs: finding.measured.map { ($0.rawValue, $1) })
+    member("title", finding.title)
+    member("text", finding.text)
+    member(advice: finding.advice)
+    objects("alternatives", finding.alternatives) { $0.cause($1) }
+    member("evidence", finding.evidence)
+    member("references", finding.references)
+    if !finding.instances.isEmpty {
+      objects("instances", finding.instances) { json, one in
+        json.member("subject", one.subject)
+        json.member("interval", one.period)
+      }
+      objects("emptyServices", finding.emptyServices) { $0.subject($1) }
+    }
+    member("known", known)
+  }
+
+  mutating func incident(_ incident: Facts.FindingGroup) {
+    member("id", incident.id)
+    member("number", incident.number)
+    member("severity", incident.severity)
+    member("interval", incident.interval)
+    member("title", incident.title)
+    objects("subjects", incident.subjects) { $0.subject($1) }
+    member("findings", incident.findings)
+  }
+
+  mutating func wrongListing(_ row: Facts.WrongListing, in incident: String) {
+    member("kind", row.kind.rawValue)
+    member("subject", row.subject)
+    member("node", row.node)
+    member("from", at: row.from)
+    member("to", at: row.period.to)
+    member("cutShort", row.isCutShort)
+    member("certain", row.isCertain)
+    member("mechanism", row.mechanism.rawValue)
+    member("empty", row.whileEmpty?.period)
+    member("subscribers", row.subscribers.count)
+    member("incident", incident)
+    member("operations", row.operations)
+    member("evidence", row.evidence)
+  }
+
+  mutating func nodeProblem(_ one: Facts.NodeProblem) {
+    member("id", one.id)
+    member("kind", one.kind)
+    member("nodes", one.nodes)
+    member("interval", one.interval)
+    member("over", one.isOver)
+    if let time = one.repairedAt { member("repaired", at: time) }
+    member("verdict", one.verdict)
+    if let cause = one.cause { member("cause", cause.rawValue) }
+    if !one.candidates.isEmpty { member("candidates", one.candidates.map(\.rawValue)) }
+    if !one.reach.isEmpty {
+      objects("reach", one.reach) { json, link in
+        json.member("from", link.from)
+        json.member("to", link.to)
+        json.member("distro", link.distro.rawValue)
+        json.member("raft", link.raft.rawValue)
+      }
+    }
+    member("title", one.title)
+    member("text", one.text)
+    member(advice: one.advice)
+    member("evidence", one.evidence)
+    objects("lacking", one.missingInstances) { json, lack in
+      json.member("nodes", lack.nodes)
+      json.member("subject", lack.subject)
+    }
+    member("findings", one.findings)
+  }
+
+  mutating func unresolvedIssue(_ one: Facts.UnresolvedIssue) {
+    member("kind", one.kind)
+    member("reason", one.reason)
+    member("certain", one.isCertain)
+    if one.verdict != .proved { member("verdict", one.verdict) }
+    member("subject", one.subject)
+    member("nodes", one.nodes)
+    member("since", at: one.since)
+    member("operation", one.operation)
+    if let cause = one.cause { member("cause", cause) }
+    member("text", one.text)
+    member(advice: one.advice)
+    member("command", one.command)
+    member("evidence", one.evidence)
+  }
+
+  mutating func task(_ task: Diagnosis.Task, of facts: Facts) {
+    let one = task.asFinding(among: facts.findings)
+    member("kind", one.rule)
+    member("certain", task.isCertain)
+    member("of", one.id.isEmpty ? nil : one.id)
+    member("subject", one.subject)
+    member("nodes", one.nodes.affected)
+    member("since", at: one.interval.from)
+    member("text", one.title)
+    member(advice: one.advice)
+    member("command", task.command)
+    member("evidence", one.evidence)
+  }
+
+  mutating func timeline(_ one: Facts.Timeline) {
+    member("subject", one.subject)
+    object("nodes", one.nodes) { json, rows in
+      for row in rows { json.objects(json.redactor(row.node), row.listed) { $0.period($1) } }
+    }
+    guard !one.consumers.isEmpty else { return }
+    let listed = Array(one.consumers.prefix(Facts.Timeline.maxListedConsumers))
+    objects("consumers", listed) { json, consumer in
+      json.member("name", consumer.name)
+      json.objects("periods", consumer.periods) { $0.period($1) }
+      json.member("failedCalls", consumer.failedCalls.compactMap(TimeFormatter.rfc3339))
+    }
+    member("moreConsumers", one.consumers.count - listed.count)
+  }
+
+  private mutating func period(_ stretch: Facts.Timeline.VisibilityPeriod) {
+    member("from", at: stretch.from)
+    member("to", at: stretch.to)
+    member("state", stretch.state.word)
+    member("certain", !stretch.evidence.isEmpty)
+    member("reason", repeated: stretch.reason)
+    member("evidence", stretch.evidence)
+  }
+
+  mutating func syncRow(_ row: Facts.SyncStatistics) {
+    member("from", row.from)
+    member("to", row.to)
+    member("kind", row.kind)
+    member("count", row.count)
+    member("p50Ms", row.p50Ms)
+    member("p95Ms", row.p95Ms)
+    member("p99Ms", row.p99Ms)
+    member("maxMs", row.maxMs)
+    member("failed", row.failed)
+    member("unfinished", row.unfinished)
+  }
+
+  mutating func notEvaluable(_ item: Facts.UnevaluatedRule) {
+    member("rule", item.rule)
+    member("node", item.node)
+    member("reason", item.reason)
+    member("remedy", item.remedy)
+  }
+
+  mutating func harmless(_ item: Facts.PatternSummary) {
+    member("pattern", item.pattern)
+    member("count", item.count)
+    member("says", item.says)
+  }
+
+  mutating func unmatched(_ item: Facts.UnmatchedLineGroup) {
+    member("log", item.log)
+    member("shape", item.shape)
+    member("count", item.count)
+    member("exact", item.isExact)
+    member("example", item.example)
+  }
+
+  mutating func known(_ item: Facts.KnownIssue) {
+    member("rule", item.rule)
+    member("about", item.about)
+    member("until", item.until)
+    member("because", item.because)
+    member("over", item.isExpired)
+    member("matches", item.matches)
+  }
+
+  mutating func totals(_ totals: Facts.ByteTotals) {
+    member("files", totals.files)
+    member("bytes", totals.bytes)
+    member("parsed", totals.parsed)
+    member("unparsed", totals.unparsed)
+    member("separators", totals.separators)
+    member("cut", totals.cut)
+    member("skipped", totals.skipped)
+    member("unreadable", totals.unreadable)
+  }
+
+  mutating func skipped(_ item: Facts.SkippedInput) {
+    member("node", item.node)
+    member("file", item.file)
+    member("reason", item.reason)
+    member("bytes", item.bytes)
+    member("lines", item.lines)
+    member("shape", item.shape)
+    member("original", item.original)
+    if item.errorLines > 0 { member("errorLines", item.errorLines) }
+  }
+
+  mutating func late(_ item: Facts.LateRecordSummary) {
+    member("node", item.node)
+    member("file", item.file)
+    member("count", item.count)
+    member("interval", item.interval)
+    member("latestMs", item.latestMs)
+  }
+
+  mutating func evidence(_ item: Facts.Evidence) {
+    member("node", item.node)
+    member("file", item.file)
+    member("member", item.member)
+    member("line", item.line)
+    member("offset", item.offset)
+    member("length", item.length)
+    member("sha256", item.sha256)
+    member("at", at: item.at)
+    member("written", item.written)
+    member("text", item.text)
+  }
+}

@@ -1,0 +1,163 @@
+import Primitives
+
+/// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
+///
+///     {
+///       "schema": "nacoscope.report/1",
+///       "findings": [
+///         {"id":"f-…","rule":"sync-delay",…},      one element a line: fit for `grep` and `diff`
+///
+/// Every key is always present; unknown values are null. Times are RFC 3339 in UTC with milliseconds. Equal reports
+/// give equal bytes.
+package enum JSONReport {
+  /// The schema's name, first member of every report.
+  package static let schema = "nacoscope.report/1"
+
+  /// Writes the report as one JSON document, followed by a newline.
+  ///
+  /// The output is passed in chunks until `write` returns false, since the JSON is several times larger than the report
+  /// in memory.
+  /// - Complexity: O(size of the report)
+  package static func write(
+    _ facts: Facts, _ options: RenderOptions = RenderOptions(), to write: ([UInt8]) -> Bool
+  ) {
+    var writer = JSONWriter(Redactor(options), openDepth: 2)
+    writer.document(facts, write)
+  }
+}
+
+extension JSONWriter {
+  /// Writes the report in chunks, and stops early when `write` returns false.
+  fileprivate mutating func document(_ facts: Facts, _ write: ([UInt8]) -> Bool) {
+    beginObject()
+    member("schema", JSONReport.schema)
+    object("tool", facts.tool) { json, tool in
+      json.member("name", tool.name)
+      json.member("version", tool.version)
+      json.member("pcre2", tool.pcre2)
+      json.member("patterns", tool.patterns)
+    }
+    member("span", facts.span)
+    objects("nodes", facts.nodes) { $0.node($1) }
+    objects("members", facts.members) { $0.member($1) }
+    let reasons = facts.knownReasons
+    let grouping = IncidentGrouping(facts.assessment)
+    let (incidents, numbers) = (FindingGrouping.incidents(in: grouping), grouping.numbers)
+    let rows = incidents.flatMap { incident in
+      incident.wrongListings.map { (row: $0, incident: incident.id) }
+    }
+    guard streamArray("operations", facts.operations, write, { $0.operation($1) }) else {
+      return
+    }
+    counts("uncited", pairs: facts.uncited.map { ($0.rawValue, $1) })
+    guard
+      streamArray(
+        "findings", facts.findings, write, { $0.finding($1, known: reasons[$1.id]) }),
+      streamArray(
+        "incidents", incidents, write, { $0.incident($1) }),
+      streamArray(
+        "wrongListings", rows.sorted(on: \.row.from, by: <), write,
+        { $0.wrongListing($1.row, in: $1.incident) }),
+      streamArray("failedCalls", facts.failedCalls, write, { $0.failedCalls(of: $1) })
+    else { return }
+    objects("disturbances", facts.nodeProblems) { json, problem in
+      json.nodeProblem(problem)
+      json.member("incidentNumber", numbers[id: problem.id])
+    }
+    if let shutdown = facts.shutdown { member("shutdown", at: shutdown) }
+    objects("open", facts.unresolvedIssues) { $0.unresolvedIssue($1) }
+    objects("tasks", facts.withoutKnown.tasks) { $0.task($1, of: facts) }
+    objects("timelines", facts.timelines) { $0.timeline($1) }
+    objects("sync", facts.sync) { $0.syncRow($1) }
+    objects("visibilityDelays", facts.visibilityDelays) { json, delay in
+      json.member("node", delay.node)
+      json.member("count", delay.samples.count)
+      json.member("p50Ms", delay.percentile(50)?.milliseconds)
+      json.member("p99Ms", delay.percentile(99)?.milliseconds)
+      json.member("maxMs", delay.percentile(100)?.milliseconds)
+      json.member("notApplied", delay.notApplied)
+      json.member("unknown", delay.unknown)
+    }
+    objects("notEvaluable", facts.notEvaluable) { $0.notEvaluable($1) }
+    objects("harmless", facts.harmless) { $0.harmless($1) }
+    objects("unmatched", facts.unmatched) { $0.unmatched($1) }
+    objects("troubles", facts.inputProblems) { json, problem in
+      json.member("source", problem.source)
+      json.member("says", problem.message)
+    }
+    objects("unreadNodes", facts.unreadNodes) { json, unread in
+      json.member("node", unread.node)
+      json.member("reason", unread.reason)
+    }
+    member("older", facts.older)
+    if facts.isRolling { member("rolling", true) }
+    if facts.input == .responses {
+      object("responses", facts.responses) { json, responses in
+        json.member("files", responses.files)
+        json.member("lists", responses.lists)
+        json.member("memberLists", responses.memberLists)
+        json.member("writes", responses.writes)
+      }
+    }
+    objects("known", facts.known) { $0.known($1) }
+    objects("filters", facts.filters) { json, filter in
+      json.member("option", filter.option)
+      json.member("value", filter.value)
+    }
+    member("cluster", facts.cluster)
+    if let context = facts.context { member("context", context) }
+    objects("sources", facts.sources) { json, source in
+      json.member("node", source.node)
+      json.member("location", source.location)
+    }
+    object("coverage", facts.coverage) { $0.totals($1) }
+    objects("skipped", facts.skipped) { $0.skipped($1) }
+    objects("late", facts.late) { $0.late($1) }
+    counts("cut", facts.omittedCounts)
+    key("evidence")
+    beginObject()
+    for start in stride(from: 0, to: facts.evidence.count, by: JSONWriter.readBatchSize) {
+      let end = min(start + JSONWriter.readBatchSize, facts.evidence.count)
+      let isTaken = writeInBatches(facts.evidence.read(indices: Array(start..<end)), write) {
+        json, evidence in json.object(evidence.id, evidence) { $0.evidence($1) }
+      }
+      guard isTaken else { return }
+    }
+    endObject()
+    endObject()
+    endLine()
+    _ = write(drain())
+  }
+
+  /// The number of cited records loaded per batch; each batch decompresses files from their start.
+  private static let readBatchSize = 20_000
+
+  /// The number of list elements written per batch.
+  private static let writeBatchSize = 500
+
+  private mutating func streamArray<Element>(
+    _ name: String, _ all: [Element], _ write: ([UInt8]) -> Bool,
+    _ body: (inout JSONWriter, Element) -> Void
+  ) -> Bool {
+    key(name)
+    beginArray()
+    let isWhole = writeInBatches(all, write) { json, element in
+      json.beginObject()
+      body(&json, element)
+      json.endObject()
+    }
+    endArray()
+    return isWhole
+  }
+
+  private mutating func writeInBatches<Element>(
+    _ all: [Element], _ write: ([UInt8]) -> Bool,
+    _ body: (inout JSONWriter, Element) -> Void
+  ) -> Bool {
+    for start in stride(from: 0, to: all.count, by: JSONWriter.writeBatchSize) {
+      for element in all[start...].prefix(JSONWriter.writeBatchSize) { body(&self, element) }
+      guard write(drain()) else { return false }
+    }
+    return true
+  }
+}

@@ -1,0 +1,87 @@
+import Primitives
+
+/// An incident in one line of the short answer: its start, severity, cause and harm.
+struct IncidentLine {
+  let incident: Incident
+  /// Empty if the logs have no times.
+  let time: RichText
+  var severity: Severity { incident.severity }
+  let text: RichText
+  /// The text below the line; usually empty.
+  private(set) var detail = RichText()
+  /// Ids of the node problems, findings and operations that need no entry beside this line.
+  private(set) var coveredIDs: [String] = []
+
+  /// The number of incidents that get their next step in an answer that has no other advice.
+  private static let maxAdvised = 2
+
+  /// The lines of the `limit` main incidents, in time order; empty unless there are several.
+  ///
+  /// With `--all` every incident is listed, and has its summary unless that opens the answer.
+  static func list(_ wording: Wording, lead: AnswerLead?, limit: Int) -> [IncidentLine] {
+    guard wording.facts.input.isHistory, wording.incidents.count > 1 else { return [] }
+    let showsAll = wording.options.showsAll
+    let advisedCount = lead == nil && wording.tasks.isEmpty ? maxAdvised : 0
+    return wording.incidents.prefix(showsAll ? .max : limit).enumerated().map { rank, incident in
+      var line = IncidentLine(incident, wording)
+      guard incident.rank != lead?.incident.rank else { return line }
+      guard showsAll || incident.nodeProblems.isEmpty else {
+        // The line names a node problem, but only counts its consequences.
+        line.coveredIDs = incident.problemsLikeMain.map(\.id)
+        return line
+      }
+      let builder = IncidentSummaryBuilder(incident: incident, wording: wording)
+      line.coveredIDs = builder.draft().covers
+      if showsAll {
+        line.detail = builder.details
+      } else if rank < advisedCount, case let step = builder.nextStep(), !step.isEmpty {
+        line.detail = wording.asSentence(step)
+      }
+      return line
+    }.sorted(on: { $0.incident.number ?? .max }, by: <)
+  }
+
+  private init(_ incident: Incident, _ wording: Wording) {
+    self.incident = incident
+    let builder = IncidentSummaryBuilder(incident: incident, wording: wording)
+    let start = builder.time(incident.start)
+    time =
+      start.map { incident.isOver ? $0 : wording.words(WordingNote.opened(time: $0)) }
+      ?? RichText()
+    text = builder.causeAndHarm
+  }
+}
+
+extension IncidentSummaryBuilder {
+  /// The summary, without the step if tasks have that, and with the whole advice for a past error.
+  fileprivate var details: RichText {
+    let summary = IncidentSummary(incident, wording)
+    guard incident.isOver else { return summary.account }
+    guard incident.kind == .loggedError, incident.tasks.isEmpty,
+      let advice = incident.mainFinding?.advice.first
+    else { return summary.text }
+    return summary.account + words.gap + wording.asSentence(wording.localized(advice))
+  }
+
+  private var titleOfErrors: RichText? {
+    guard incident.kind == .loggedError, let main = incident.mainFinding else { return nil }
+    let others = incident.findings.borrowed.filter { $0.isSameKind(as: main) && $0.id != main.id }
+    return wording.title(ofSimilar: [main] + others)
+  }
+
+  fileprivate var causeAndHarm: RichText {
+    if incident.kind == .failedCalls {
+      let cause = incident.mainCalls?.calls.flatMap(mainCause)
+      return cause.map { cause in
+        incident.findings.compactMap(\.calls).allSatisfy { $0.has(cause.cause) }
+          ? say(.because(cause: cause.clause, what: failedCallCount))
+          : say(.partlyBecause(cause: cause.clause, what: failedCallCount))
+      } ?? failedCallCount
+    }
+    let cause =
+      incident.mainProblem.map(title(ofProblem:))
+      ?? incident.titleOfDifferences.map(wording.localized) ?? titleOfErrors ?? draft().title
+    if incident.mainCalls != nil { return cause + words.semicolon + failedCallCount }
+    return words(incident.withHarm(cause))
+  }
+}

@@ -1,0 +1,151 @@
+/// A brief summary of a report: what to do, what to check, what happened, and whether it is over.
+struct ShortAnswer {
+  /// A heading of the answer with its entries.
+  struct AnswerSection {
+    var title: WordingAnswer
+    var entries: [Entry]
+
+    var hasTasks: Bool { title == .leftToDo || title == .toCheck }
+  }
+
+  /// One task or past event in the answer, with its time if known.
+  struct Entry {
+    /// The importance of an entry; the lowest is dropped first when space is short.
+    enum Importance: Comparable {
+      /// A successful operation.
+      case ordinary
+      /// Background that explains another entry.
+      case context
+      /// A failure.
+      case fault
+      /// A full or partial outage of a node.
+      case outage
+    }
+
+    /// The start time in ms since the epoch, by which past events are sorted.
+    var at: Int64 = 0
+    var time: RichText?
+    /// The problem or event (`harm`), the `step` that continues its line, and further lines.
+    var statements: [Statement]
+    /// True for a task whose advice is omitted before any past event if the answer is too long.
+    var isMinor = false
+    var weight = Importance.fault
+    /// Breaks ties between entries of equal weight: the lowest rank is dropped first, then the last entry.
+    var rank: Int64 = 0
+    /// Shell commands that fix the problem, one per instance.
+    var commands: [String] = []
+    /// True if the entry reports a wrong listing, which `ShortAnswer.wrongListings` names when there is no room for it.
+    var isWrongListing = false
+    /// True for a kill or crash that Kubernetes reports, whose first line is shown even if the entry has no room.
+    var isPodFault = false
+    /// True for a request that got an error, which the note on omitted entries mentions.
+    var isFailedRequest = false
+    /// True if the advice names a broken part of Nacos or its bug, and must stay whole.
+    var keepsAdvice = false
+    /// True if `statements` has only the first steps of the advice.
+    var omitsSteps = false
+    /// Indices of the failed operations that the entry names, which need no entry of their own.
+    var failedOperations: [Int] = []
+    /// Ids of the log lines that support the entry.
+    var evidence: [String] = []
+  }
+
+  /// The answer's headline, which says whether the user has to act.
+  struct Verdict {
+    enum State: String {
+      case toDo = "to-do"
+      case toCheck = "to-check"
+      /// Something happened, and no task is left.
+      case over
+      case well
+      /// No problem was found, but the logs cannot show that there is none.
+      case unknown
+    }
+
+    var state: State
+    /// One sentence, such as "2 things left to do".
+    var headline: RichText
+
+    var tone: SemanticColor {
+      switch state {
+      case .toDo: .critical
+      case .toCheck, .unknown: .warning
+      case .over, .well: .shown
+      }
+    }
+  }
+
+  let verdict: Verdict
+  /// The second sentence of the first line: whether there was an incident, and whether it is over.
+  let incidents: RichText
+  /// A summary of the analysed logs: nodes, version and time range.
+  let header: RichText
+  /// Caveats about the input, such as missing logs and active filters.
+  let scope: [RichText]
+  /// The summary of the main incident; empty unless the answer has a lead.
+  let summary: RichText
+  /// The non-empty parts of the answer, the most important first.
+  var parts: [AnswerSection]
+  /// The list of incidents, in time order.
+  let incidentLines: [IncidentLine]
+  /// The wrong listings of the main incident, for outputs that omit an entry about one.
+  let wrongListings: RichText
+  /// The closing sentence, which says whether the problems have ended.
+  var closing: RichText
+  /// Notes on input that the verdict does not cover, shown as the last lines.
+  let caveats: [RichText]
+
+  /// Builds the short answer for a report.
+  ///
+  /// `parts` omits the events that the lead and the incident lines describe; without those, it has every task and event.
+  init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
+    let contents = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
+    self.incidentLines = incidentLines
+    header = contents.header()
+    summary = lead?.text ?? RichText()
+    let tasks = wording.tasks
+    let toDo = contents.entries(tasks.filter(\.isCertain))
+    let toCheck = contents.entries(tasks.filter { !$0.isCertain })
+    verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
+    incidents = contents.incidentCount(after: verdict)
+    scope =
+      wording.scope() + contents.unfinishedStarts() + contents.lastStarts()
+      + contents.commonCause() + contents.lives() + contents.presentStates()
+      + contents.leadingConsumerLines()
+    caveats = contents.unshown(verdict) + wording.skippedErrors()
+    parts = [
+      AnswerSection(title: .leftToDo, entries: toDo),
+      AnswerSection(title: .toCheck, entries: toCheck),
+      AnswerSection(title: .risks, entries: contents.risks()),
+      AnswerSection(title: .happened, entries: contents.happened()),
+    ].filter { !$0.entries.isEmpty }
+    wrongListings = contents.wrongListings()
+    closing = contents.closing(hasTasks: !tasks.isEmpty, isEndKnown: !incidents.isEmpty)
+  }
+}
+
+extension ShortAnswer.Entry {
+  /// The first line without its step; nil if the summary has described the problem.
+  var gist: RichText? { texts(.harm).first }
+  var advice: RichText { texts(.step).first ?? RichText() }
+
+  func texts(_ role: Statement.Role) -> [RichText] {
+    statements.filter { $0.role == role }.map(\.text)
+  }
+
+  func lines(_ words: Localizer) -> [RichText] {
+    [statements.filter { $0.role <= .step }.map(\.text).joined(separator: words.gap)]
+      + statements.filter { $0.role > .step && $0.role != .proof }.map(\.text)
+  }
+
+  func paragraph(_ words: Localizer) -> RichText { lines(words).joined(separator: words.gap) }
+}
+
+extension Wording {
+  /// An entry of the answer with its time and the lines that prove it.
+  func render(_ entry: ShortAnswer.Entry) -> RichText {
+    let says = entry.paragraph(words)
+    let proof = links(entry.evidence, limit: 2)
+    return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
+  }
+}

@@ -1,0 +1,221 @@
+import Primitives
+
+/// The incident report: a title, a chapter for each incident, and a folded appendix.
+struct PostMortem {
+  /// The number of incidents that get a chapter; the others are only rows of the overview.
+  private static let maxChapters = 100
+  /// The Markdown lines that a report of one incident may have before its appendix, and so any chapter.
+  private static let maxLines = 80
+  /// The rows of the table of services: for the main incident, and for each of the others.
+  private static let maxServices = (main: 12, other: 6)
+  /// The maximum number of events listed in a report without an incident.
+  private static let maxRoutineEvents = 5
+  /// Keeps the line after the title within the bytes by which `ToolOutputKind` recognises a report.
+  private static let maxTitleLength = 300
+
+  private let wording: Wording
+  private let answer: ShortAnswer
+  private let incidents: [Incident]
+  private var words: Localizer { wording.words }
+
+  init(_ wording: Wording) {
+    self.wording = wording
+    answer = ShortAnswer(wording)
+    incidents = wording.incidents
+  }
+
+  /// The whole report, with its citations numbered from 1.
+  func document() -> [DocumentBlock] {
+    var body = [.heading(title, level: 1), .paragraph(header)] + caveats
+    let ending = remainingTasks + standingRisks + routineEvents + closing
+    let freeLines =
+      Self.maxLines - (incidents.count > 1 ? 0 : MarkdownReport.lineCount(body + ending))
+    body +=
+      overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) } + ending
+      + wording.known(wording.allFacts)
+    return appendingAppendix(to: body)
+  }
+
+  // MARK: opening
+
+  /// The title of the main incident, or the state of a cluster that had none.
+  var title: RichText {
+    guard let main = incidents.first else {
+      if wording.tasks.isEmpty, !wording.otherFilters.isEmpty,
+        wording.facts.inputProblems.isEmpty
+      {
+        return words(WordingReport.filteredTitle)
+      }
+      if isVerdictTitle { return answer.verdict.headline }
+      return wording.standingRisks.title(wording)?.clipped(to: Self.maxTitleLength)
+        ?? words(WordingReport.uncertainTitle)
+    }
+    let title = IncidentSummary(main, wording).title.clipped(to: Self.maxTitleLength)
+    guard incidents.count > 1 else { return title }
+    return words(WordingReport.severalTitle(count: incidents.count, title: title))
+  }
+
+  private var isVerdictTitle: Bool {
+    incidents.isEmpty && [.well, .over].contains(answer.verdict.state)
+  }
+
+  /// The time and state of a single incident, the verdict, and the logs that were read.
+  private var header: RichText {
+    var facts = incidents.count == 1 ? [chapters[0].facts] : []
+    if !isVerdictTitle { facts.append(verdict) }
+    let source = words(WordingReport.source(logs: answer.header + wording.clockNote()))
+    return [facts.joined(separator: " · "), source].joined(separator: " ")
+  }
+
+  /// Whether the tasks, if there are any, include those of the main incident.
+  var isVerdictOnMain: Bool { wording.tasks.isEmpty || incidents.first?.tasks.isEmpty != true }
+
+  var verdict: RichText {
+    let text = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
+    return isVerdictOnMain ? text : words(WordingReport.apartFromMain(verdict: text))
+  }
+
+  /// Missing input and active filters, which a reader must know before trusting the rest.
+  var caveats: [DocumentBlock] {
+    let all = (answer.scope + answer.caveats + wording.limits()).filter { !$0.isEmpty }
+    return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
+  }
+
+  /// A table of all incidents in time order; empty unless there are several.
+  var overview: [DocumentBlock] {
+    guard incidents.count > 1 else { return [] }
+    let rows = incidents.sorted(on: { $0.number ?? .max }, by: <).map { incident -> [RichText] in
+      let chapter = IncidentChapter(incident: incident, wording: wording)
+      return [
+        incident.number.map { "\($0)" } ?? "–", chapter.time, wording.chip(incident.severity),
+        IncidentSummary(incident, wording).title, chapter.state,
+      ]
+    }
+    let note: WordingReport =
+      chapters.count < incidents.count ? .someChapters(count: chapters.count) : .allChapters
+    return wording.table([.number, .when, .severity, .incident, .state], rows) + [
+      .paragraph(words(note))
+    ]
+  }
+
+  // MARK: incidents
+
+  /// The main incident and all that are at least a warning, the worst first.
+  var chapters: [IncidentChapter] {
+    incidents.filter { $0.rank == 0 || $0.severity >= .warning }.prefix(Self.maxChapters).map {
+      IncidentChapter(incident: $0, wording: wording)
+    }
+  }
+
+  /// A chapter that is too long loses its table of connections, and then its chart.
+  private func blocks(of chapter: IncidentChapter, maxLines: Int) -> [DocumentBlock] {
+    let opening: [DocumentBlock] =
+      incidents.count > 1 ? [.heading(chapter.title, level: 2), .paragraph(chapter.facts)] : []
+    func blocks(_ detail: IncidentChapter.Detail) -> [DocumentBlock] {
+      opening + chapter.parts(level: opening.isEmpty ? 2 : 3, detail)
+    }
+    guard !wording.options.hasAppendix else { return blocks(.init(maxServices: .max)) }
+    let (incident, isMain) = (chapter.incident, chapter.incident.rank == 0)
+    // One instance can illustrate a story, but stands for little of a total.
+    var detail = IncidentChapter.Detail(
+      maxServices: isMain ? Self.maxServices.main : Self.maxServices.other,
+      hasChart: isMain || !incident.harm.isWidespread,
+      hasReach: isMain || wording.needsReachTable(incident))
+    var all = blocks(detail)
+    for part in [\IncidentChapter.Detail.hasReach, \.hasChart]
+    where MarkdownReport.lineCount(all) > maxLines {
+      detail[keyPath: part] = false
+      all = blocks(detail)
+    }
+    return all
+  }
+
+  /// The open tasks of the incidents that have no chapter.
+  private var remainingTasks: [DocumentBlock] {
+    let described = Set(chapters.map(\.incident.rank))
+    let tasks = incidents.filter { !described.contains($0.rank) }.flatMap(\.tasks)
+    guard !tasks.isEmpty else { return [] }
+    let entries = ShortAnswerBuilder(wording).entries(tasks)
+    return wording.section(
+      .otherActions, [.checklist(entries.map(wording.render))] + commands(of: entries))
+  }
+
+  private func commands(of entries: [ShortAnswer.Entry]) -> [DocumentBlock] {
+    let commands = entries.flatMap(\.commands)
+    return commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))]
+  }
+
+  // MARK: ending
+
+  /// The most important events of logs without an incident, such as successful operations.
+  var routineEvents: [DocumentBlock] {
+    guard incidents.isEmpty else { return [] }
+    let weights = wording.facts.operations.borrowed.filter {
+      $0.weight != nil && !$0.isAsked && !$0.setsZeroWeight
+    }.map {
+      ShortAnswer.Entry(
+        time: $0.began.map(wording.clock.second),
+        statements: [Statement(.harm, wording.describe($0))], weight: .ordinary,
+        evidence: $0.evidence)
+    }
+    let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries) + weights
+    guard !entries.isEmpty else { return [] }
+    let shown = entries.indices.sorted { entries[$0].weight > entries[$1].weight }.prefix(
+      Self.maxRoutineEvents)
+    return [.list(shown.sorted().map { wording.render(entries[$0]) })]
+      + wording.leftOut(entries.count - Self.maxRoutineEvents)
+  }
+
+  /// The open tasks that belong to no incident, and the risks that the members' answers show.
+  private var standingRisks: [DocumentBlock] {
+    let builder = ShortAnswerBuilder(wording)
+    let entries = builder.entries(wording.standingRisks.tasks) + builder.risks()
+    guard !entries.isEmpty else { return [] }
+    let risks = entries.flatMap { $0.lines(words) + $0.evidence.prefix(1).map(wording.link) }
+    let label = RichText.strong(words(WordingReport.risks(count: entries.count)))
+    guard incidents.count < 2 else {
+      return [
+        .heading(words(WordingReport.outsideIncidents), level: 2),
+        .checklist(entries.map(wording.render)),
+      ] + commands(of: entries)
+    }
+    return [.paragraph(label + words.colon + risks.joined(separator: " "))] + commands(of: entries)
+  }
+
+  /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
+  var closing: [DocumentBlock] {
+    let facts = wording.facts
+    let isNew = incidents.isEmpty || !facts.input.isHistory && facts.nodeProblems.isEmpty
+    return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []
+  }
+
+  // MARK: appendix
+
+  private func appendingAppendix(to body: [DocumentBlock]) -> [DocumentBlock] {
+    let parts =
+      wording.options.hasAppendix ? Appendix(wording).parts : Appendix(unreadOf: wording).parts
+    let numbering = CitationNumbering(body + parts)
+    let lines = numbering.apply(to: wording.citedLines(in: body + parts))
+    let cited = DocumentBlock.part(
+      words(WordingHeading.evidence), level: 3, lines.isEmpty ? [] : [.evidence(lines)])
+    let appendix = ([cited] + parts).flatMap { part -> [DocumentBlock] in
+      guard case .part(let title, let level, let blocks) = part, !blocks.isEmpty else { return [] }
+      // The heading stays outside the fold, so that it survives in viewers that remove HTML.
+      return [.heading(title, level: level), .folded(label: words(WordingReport.show), blocks)]
+    }
+    let hint: [DocumentBlock] =
+      wording.options.hasAppendix ? [] : [.paragraph(words(WordingReport.moreInAppendix))]
+    return numbering.apply(to: body + wording.section(.appendix, appendix + hint))
+  }
+}
+
+extension StandingRisks {
+  /// The title of a report without an incident, which names the first open risk; nil if none is open.
+  func title(_ wording: Wording) -> RichText? {
+    guard let first = tasks.first else { return nil }
+    let count = Set(tasks.map(\.group)).count
+    let risk = wording.words.clause(first.asFinding(among: wording.facts.findings).title)
+    return wording.words(
+      count == 1 ? WordingReport.riskTitle(risk: risk) : .risksTitle(count: count, risk: risk))
+  }
+}

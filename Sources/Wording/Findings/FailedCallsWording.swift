@@ -1,0 +1,197 @@
+import Primitives
+
+/// Composes the sentences about failed calls: how many failed, where the time went, and what to do.
+struct FailedCallsWording {
+  let facts: FailedCalls
+  /// The same calls, with names instead of ids.
+  let calls: Facts.FailedCalls
+  let clock: NodeTimeFormatter
+
+  /// Sets the finding's details, title, text and advice.
+  func apply(to finding: inout Facts.Finding) {
+    let steps = steps
+    finding.calls = calls
+    finding.title = Self.title(of: [calls])
+    finding.text = (history + limits).map(\.message).paragraph
+    finding.advice = steps.map(advice)
+    // Findings that need the same first step are folded.
+    finding.variant = steps[0].rawValue
+  }
+
+  /// The total of one or more entries, such as "45 calls from web to orders failed".
+  static func title(of all: [Facts.FailedCalls]) -> Message {
+    let targets = Set(all.compactMap { $0.service ?? $0.instance }).sorted()
+    return WordingCalls.title(
+      consumer: NameList(Set(all.map(\.consumer)).sorted()), count: all.reduce(0) { $0 + $1.count },
+      service: targets.isEmpty ? WordingCalls.someService : NameList(targets)
+    ).message
+  }
+
+  // MARK: where the time went
+
+  private var hasEmptyList: Bool {
+    facts.failure == .noInstance || duration(of: .noInstance) != nil
+  }
+  private var hasServerLogs: Bool { !facts.missingLogs.contains(.servers) }
+
+  private func duration(of cause: FailedCalls.Cause) -> RoundedDuration? {
+    facts.stages.first { $0.cause == cause }.map { seconds($0.milliseconds) }
+  }
+
+  private var history: [WordingCalls] {
+    if hasEmptyList { return emptyList }
+    guard duration(of: .stillRegistered) != nil else { return [removal] + delays }
+    return [
+      hasServerLogs ? .neverDropped(what: what) : .stayedInList(consumer: consumer, what: what)
+    ]
+      + (facts.othersFailed == false ? [.onlyThisConsumer] : [])
+  }
+
+  private var emptyList: [WordingCalls] {
+    let empty: WordingCalls? = calls.droppedAt.map {
+      .listEmpty(consumer: consumer, time: clock.second($0))
+    }
+    return [empty ?? .noAddress(consumer: consumer)]
+      + (duration(of: .balancerCache).map { [.emptyCache(duration: $0)] } ?? [])
+  }
+
+  /// A clause on when the provider stopped or, if no log shows that, on how the calls failed.
+  private var what: WordingCalls {
+    let instance = calls.instanceLabel ?? WordingCalls.someInstance.message
+    if let at = calls.stoppedAt { return .stopped(instance: instance, time: clock.second(at)) }
+    return switch facts.failure {
+    case .refused: .refused(instance: instance)
+    case .unreachable: .unreachable(instance: instance)
+    case .reset: .reset(instance: instance)
+    case .connectTimeout, .readTimeout, .noInstance: .silent(instance: instance)
+    }
+  }
+
+  /// The sentence on the first drop of the instance that the logs show.
+  private var removal: WordingCalls {
+    let nodes = duration(of: .nodeBehind) == nil ? WordingCalls.nacos : .firstNode
+    let unnoticed = duration(of: .notNoticed)
+    guard let dropped = calls.nodesDroppedAt else {
+      guard let time = calls.droppedAt.map(clock.second) else { return .withStop(what: what) }
+      guard let unnoticed else { return .clientDropped(consumer: consumer, time: time, what: what) }
+      return .clientDroppedLate(consumer: consumer, duration: unnoticed, time: time, what: what)
+    }
+    if let unnoticed { return .droppedLate(duration: unnoticed, what: what) }
+    guard let lead = calls.stoppedAt.map({ $0 - dropped }) else {
+      return .dropped(nodes: nodes, time: clock.second(dropped), what: what)
+    }
+    if lead >= CivilCalendar.second {
+      return .droppedBefore(duration: seconds(lead), nodes: nodes, what: what)
+    }
+    return .droppedSoon(duration: seconds((999 - lead) / 1_000 * 1_000), nodes: nodes, what: what)
+  }
+
+  /// The sentences on the slow stages between the nodes and the consumer's load balancer.
+  private var delays: [WordingCalls] {
+    var waits = facts.stages.compactMap { cause, milliseconds -> WordingCalls? in
+      let duration = seconds(milliseconds)
+      return switch cause {
+      case .nodeBehind: .nodeLagged(consumer: consumer, duration: duration, node: node)
+      case .consumerDisconnected where calls.nodesDroppedAt != nil:
+        .disconnected(consumer: consumer, duration: duration)
+      case .consumerDisconnected: .wasDisconnected(consumer: consumer, duration: duration)
+      default: nil
+      }
+    }
+    let cache = duration(of: .balancerCache).map { duration -> WordingCalls in
+      waits.popLast().map { .alsoCached(duration: duration, what: $0) }
+        ?? .cached(consumer: consumer, duration: duration)
+    }
+    return waits.map { .withStop(what: $0) } + [cache].compactMap(\.self)
+  }
+
+  /// The sentences on what the logs leave open, and which log would settle it.
+  private var limits: [WordingCalls] {
+    var notes: [WordingCalls] = []
+    if facts.missingLogs.contains(.consumerLists) {
+      notes.append(.needsLists(consumer: consumer))
+    } else if calls.instance == nil, !hasEmptyList {
+      notes.append(.unnamed)
+    }
+    if !hasServerLogs { notes.append(hasEmptyList ? .needsServersForEmpty : .needsServers) }
+    return notes
+  }
+
+  private var consumer: InputText { calls.consumer }
+  private var node: Message { calls.node?.message ?? WordingCalls.someNode.message }
+
+  private func seconds(_ milliseconds: Int64) -> RoundedDuration {
+    RoundedDuration(atLeastOneSecond: milliseconds)
+  }
+
+  // MARK: advice
+
+  /// The steps to advise, beginning with that for the longest stage; never empty.
+  private var steps: [WordingCallAdvice] {
+    var steps = facts.stages.sorted { $0.milliseconds > $1.milliseconds }.flatMap {
+      self.steps(for: $0.cause)
+    }
+    let wasDropped = calls.droppedAt != nil || calls.nodesDroppedAt != nil
+    if steps.isEmpty {
+      steps = [hasEmptyList ? .keepOneUp : wasDropped ? .deregisterFirst : .checkBoth]
+    }
+    guard !hasEmptyList else { return steps }
+    if calls.instance == nil {
+      steps = steps.map { [.checkBoth, .checkNetwork].contains($0) ? .checkReach : $0 }
+    }
+    return steps + [retry] + (facts.missingLogs.contains(.provider) ? [.addProviderLog] : [])
+  }
+
+  private func steps(for cause: FailedCalls.Cause) -> [WordingCallAdvice] {
+    switch cause {
+    // A provider that neither logged its stop nor left its host to refuse connections had no time to deregister.
+    case .notNoticed:
+      [calls.stoppedAt != nil || facts.failure == .refused ? .deregisterFirst : .checkCrash]
+    case .nodeBehind: [.fixNode]
+    case .consumerDisconnected: [.checkWayToNacos]
+    case .balancerCache where facts.client == .dubbo: [.waitForDubbo]
+    case .balancerCache: [facts.usesRibbon ? .waitForRibbon : .waitForCache]
+    case .noInstance: [.keepOneUp]
+    case .stillRegistered: stepsForRegisteredInstance
+    }
+  }
+
+  private var stepsForRegisteredInstance: [WordingCallAdvice] {
+    if facts.othersFailed == false, calls.stoppedAt == nil { return [.checkNetwork] }
+    // A host that refuses connections is up, and would have closed a dead provider's connection to Nacos.
+    let mayBeSilent = facts.serversDoNotProbe && facts.failure != .refused
+    let isProvider = facts.othersFailed == true || calls.stoppedAt != nil
+    if isProvider { return [mayBeSilent ? .upgrade : .checkProvider] }
+    return [.checkBoth] + (mayBeSilent ? [.upgrade] : [])
+  }
+
+  private var retry: WordingCallAdvice {
+    switch facts.client {
+    case .dubbo: .retryDubbo
+    case .gateway: .retryGateway
+    case _ where facts.usesRibbon: .retryRibbon
+    case .webClient: .retryWebClient
+    case .feign, .restTemplate, .unknown: .retryBalancer
+    }
+  }
+
+  private func advice(_ step: WordingCallAdvice) -> Message {
+    var fields: [String: String] = [:]
+    if let address = calls.instance?.unredacted, let colon = address.lastIndex(of: ":") {
+      fields["ip"] = address[..<colon].filter { $0 != "[" && $0 != "]" }
+      fields["port"] = String(address[colon...].dropFirst())
+    }
+    let advice = step.message(
+      consumer: consumer, instance: calls.instance?.message ?? WordingCalls.eachInstance.message,
+      ip: fields["ip"] ?? "HOST", node: node, port: fields["port"] ?? "PORT",
+      service: calls.service?.message ?? WordingCalls.someService.message)
+    return AdviceFormatter.safe(advice, fields: fields)
+  }
+}
+
+extension Facts.FailedCalls {
+  /// The called address, marked if it is inferred; nil if it is unknown.
+  var instanceLabel: Message? {
+    instance.map { isInferred ? WordingCalls.inferred(instance: $0).message : $0.message }
+  }
+}

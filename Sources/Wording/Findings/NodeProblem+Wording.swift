@@ -1,0 +1,40 @@
+import Primitives
+
+extension Facts.NodeProblem {
+  private var templates: WordingNodeProblem? { wording.flatMap { .init(rawValue: $0.key) } }
+
+  /// The doubt that a sentence around the title must add, given one of its own; none if the title says "probably" itself.
+  func verdictOfSentence(atMost limit: Certainty = .proved) -> Certainty {
+    templates == .cpu ? .proved : min(verdict, limit)
+  }
+
+  /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
+  var checkOfClientPort: Message? {
+    kind == .clientsCut && !isFromAnswers
+      ? wording.map { WordingAction.checkClientPort(port: $0.port).message } : nil
+  }
+
+  /// True if these are only its own node or the two ends of its link, so that its own texts fit.
+  func namesAll(_ names: [InputText]) -> Bool {
+    names.count <= 1 || names.count == 2 && nodes.count == 2
+  }
+
+  /// The title and advice for `count` nodes that had this problem; empty if it has none.
+  func texts(forNodes count: Int) -> ProblemTexts {
+    if let cause = pod?.cause {
+      let title: WordingPod =
+        switch cause {
+        case .created: .manyReplaced(count: count)
+        case .outOfMemory: .manyOutOfMemory(count: count)
+        case .exited: .manyExited(count: count)
+        case .evicted: .manyEvicted(count: count)
+        case .unschedulable, .initializing, .initFailed, .waiting: .manyWaiting(count: count)
+        }
+      return ProblemTexts(title: title.message, advice: advice)
+    }
+    return templates?.textsForMany(count: count, port: wording?.port ?? 0) ?? ProblemTexts()
+  }
+
+  /// A key that is equal for problems that one title can describe, and empty if there is no such title.
+  var sharedTitle: Message { texts(forNodes: 0).title }
+}

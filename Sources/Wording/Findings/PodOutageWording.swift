@@ -1,0 +1,83 @@
+import Primitives
+
+/// Words an outage that the status of a pod shows.
+struct PodOutageWording {
+  let outage: PodOutage
+  let isOver: Bool
+  let clock: NodeTimeFormatter
+  /// The main error in the console of the container that ended.
+  let error: Facts.Finding?
+
+  private var node: InputText { InputText(outage.node) }
+  private var wasKilled: Bool { outage.exitCode == 137 }
+
+  /// The error, if Nacos cannot have survived it and no signal ended the process.
+  private var cause: Facts.Finding? {
+    outage.cause == .exited && !wasKilled && error?.severity == .critical ? error : nil
+  }
+
+  var title: Message {
+    let time = RichText(own: String(clock.time(outage.stoppedAt ?? outage.began).prefix(8)))
+    let (code, isLoop) = (outage.exitCode, outage.isRepeated && !isOver)
+    let what: WordingPod =
+      switch outage.cause {
+      case .created: .replaced(node: node)
+      case .outOfMemory where outage.detail.isEmpty: .hostOutOfMemory(node: node, time: time)
+      case .outOfMemory: .outOfMemory(node: node, time: time)
+      case .exited where isLoop: .crashLoop(code: code, node: node)
+      case .exited:
+        wasKilled ? .killed(node: node, time: time) : .exited(code: code, node: node, time: time)
+      case .evicted: .evicted(node: node, reason: outage.detail, time: time)
+      case _ where isOver: .startedLate(node: node)
+      case .unschedulable: .unschedulable(node: node, reason: outage.detail)
+      case .initializing: .initializing(container: outage.container, node: node)
+      case .initFailed: .initFailed(code: code, container: outage.container, node: node)
+      case .waiting: .waiting(node: node, reason: outage.detail)
+      }
+    return (cause.map { WordingPod.withError(error: $0.title, what: what) } ?? what).message
+  }
+
+  var text: Message {
+    guard outage.stoppedAt != nil else {
+      return (outage.cause == .created ? WordingPod.newPod : .notStarted).message
+    }
+    var parts: [WordingPod] = []
+    if outage.cause == .outOfMemory {
+      parts.append(outage.detail.isEmpty ? .noLimit : .limit(size: outage.detail))
+    }
+    if outage.cause == .exited, wasKilled { parts.append(.sigkill) }
+    if outage.restartCount > 0 { parts.append(.restarts(count: outage.restartCount)) }
+    if !isOver {
+      parts.append(
+        outage.isRepeated ? .looping : outage.restartedAt == nil ? .notRunning : .starting)
+    }
+    if let error, cause == nil { parts.append(.consoleError(error: error.title)) }
+    return (parts.map(\.message) + [cause?.text].compactMap(\.self)).paragraph
+  }
+
+  var advice: [Message] {
+    if let advice = cause?.advice, !advice.isEmpty { return advice }
+    let (pod, container) = (outage.pod, outage.container)
+    let step: WordingPod =
+      switch outage.cause {
+      case .created: .checkReplacement(pod: pod)
+      case .outOfMemory: outage.detail.isEmpty ? .reserveMemory : .raiseLimit
+      case .exited where wasKilled || outage.exitCode == 143: .checkProbe(pod: pod)
+      case .exited: .readPrevious(container: container, pod: pod)
+      case .initializing, .initFailed: .readInit(container: container, pod: pod)
+      case .evicted, .unschedulable, .waiting: .readEvents(pod: pod)
+      }
+    return [AdviceFormatter.safe(step)]
+  }
+
+  /// The row on the timeline of an incident.
+  var event: WordingPod {
+    switch outage.cause {
+    case .created: .createdEvent(node: node)
+    case .outOfMemory: .memoryEvent(node: node)
+    case .exited: .exitEvent(code: outage.exitCode, node: node)
+    case .evicted: .evictionEvent(node: node)
+    case .unschedulable, .initializing, .initFailed, .waiting: .waitEvent(node: node)
+    }
+  }
+}

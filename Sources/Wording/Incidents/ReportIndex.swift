@@ -1,0 +1,56 @@
+import Primitives
+
+/// Indexes over one report, built once and used by several sections.
+final class ReportIndex: Sendable {
+  private let findings: [Facts.Finding]
+  /// The index of the first operation that cites each of the findings' evidence ids.
+  private let firstOperation: [String: Int]
+  /// For each operation, the index of the worst finding that cites one of its lines.
+  private let worstFinding: [Int?]
+  /// The certain wrong listings, in time order.
+  let wrongListingsByIP: [InputText?: [Facts.WrongListing]]
+  let wrongListingsByOperation: [String: [Facts.WrongListing]]
+
+  /// Builds the indexes; only the findings at the `rated` indices can be an operation's worst.
+  /// - Complexity: O(n) in the listed items and citations
+  init(_ facts: Facts, rated: [Int]) {
+    let rows = facts.wrongListings.filter(\.isCertain)
+    wrongListingsByIP = Dictionary(grouping: rows, by: \.subject.ip)
+    wrongListingsByOperation = Dictionary(
+      rows.flatMap { row in row.operations.map { ($0, [row]) } }, uniquingKeysWith: +)
+    let findings = facts.findings
+    let cited = Set(findings.flatMap { $0.evidence })
+    var worstByID: [String: Int] = [:]
+    for place in rated {
+      for id in findings[place].evidence {
+        worstByID[id] = Self.worse(place, worstByID[id], findings)
+      }
+    }
+    var firstOperation: [String: Int] = [:]
+    worstFinding = facts.operations.indices.map { place in
+      var worst: Int?
+      for id in facts.operations[place].evidence where cited.contains(id) {
+        if firstOperation[id] == nil { firstOperation[id] = place }
+        if let finding = worstByID[id] { worst = Self.worse(finding, worst, findings) }
+      }
+      return worst
+    }
+    (self.findings, self.firstOperation) = (findings, firstOperation)
+  }
+
+  /// The severity and kind of the worst finding that cites a line of the operation at the given index.
+  func worst(of place: Int) -> (severity: Severity, kind: String)? {
+    worstFinding[place].map { findings.borrowed.withElement(at: $0) { ($0.severity, $0.kind) } }
+  }
+
+  /// The index of the first operation whose evidence the finding cites.
+  func operation(of finding: Facts.Finding) -> Int? {
+    finding.evidence.compactMap { firstOperation[$0] }.min()
+  }
+
+  /// Given the indices of two findings, returns that of the worse one.
+  private static func worse(_ one: Int, _ other: Int?, _ findings: [Facts.Finding]) -> Int {
+    guard let other else { return one }
+    return findings[one].isWorse(than: findings[other]) ? one : other
+  }
+}

@@ -1,0 +1,63 @@
+import Primitives
+
+/// A sentence about an incident or a task.
+///
+/// Every output chooses among them with a `StatementSelection`.
+struct Statement {
+  /// The purpose of a statement, in order of rank; the first four make up the summary.
+  enum Role: Comparable {
+    /// The affected consumers and the duration of the harm.
+    case harm
+    case cause
+    /// Whether it is over.
+    case state
+    /// The one thing to do.
+    case step
+    case impact
+    case explanation
+    case action
+    /// The place of the last log line, for outputs that cannot link to it.
+    case proof
+  }
+
+  /// The id of something that several parts of a report could say, and only the first should.
+  enum Topic: Hashable {
+    /// That the finding, node problem, issue or operation with this id happened.
+    case item(String)
+    /// All that is wrong with it, so that its task needs only the step.
+    case problem(of: String)
+    /// Its next step.
+    case step(for: String)
+    /// A sentence in the text of a node problem or finding; errors of one kind share their text.
+    case sentence(of: Message, Int)
+    case missingInstances([InputText])
+    /// The slowest link of the incident that has this main node problem.
+    case slowedLink(of: String?)
+    case mechanism(FailedCalls.Cause)
+    case advice(Message)
+  }
+
+  var role: Role
+  var text: RichText
+  var topic: Topic?
+  /// The statements of a role that have the same number form one list item.
+  var item = 0
+  /// The words that open the item.
+  var label = RichText()
+  /// Ids of the lines that the item cites.
+  var evidence: [String] = []
+  /// True if it quotes a task to introduce the step, so that an output with the tasks omits it.
+  var quotesTask = false
+  /// The indices of the sentences that a shortened text keeps before all others.
+  var keySentences = 0..<0
+
+  init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
+    (self.role, self.text, self.topic) = (role, text, topic)
+  }
+}
+
+/// The summaries of the incidents, which several parts of a report need.
+final class StatementCache {
+  /// By `Incident.rank`.
+  var summaries: [Int: IncidentSummary] = [:]
+}

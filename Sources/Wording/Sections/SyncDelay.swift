@@ -1,0 +1,152 @@
+import Primitives
+
+/// Sync delay in figures: from a request to each node's list, and on each link between nodes.
+struct SyncDelay {
+  /// The maximum number of rows in a table; a larger cluster shows its worst nodes and links.
+  private static let maxRows = 12
+  /// The maximum number of sentences about slowed links above the table.
+  private static let maxSentences = 4
+  /// How long before its first logged symptom a node problem may have slowed a link.
+  private static let leadMs = OwnDuration.seconds(10)
+
+  private let wording: Wording
+  private var words: Localizer { wording.words }
+
+  init(_ wording: Wording) { self.wording = wording }
+
+  /// The tables of nodes and links, without a heading; empty if nothing was measured.
+  var blocks: [DocumentBlock] { nodeTable + linkTable }
+
+  /// A sentence for each link that became slow in the incident's node problems or sync findings, the slowest first.
+  func slowedLinks(in incident: Incident) -> [RichText] {
+    slowedLinks(incident.nodeProblems, incident.findings)
+  }
+
+  private func slowedLinks(_ problems: [Facts.NodeProblem], _ findings: [Facts.Finding])
+    -> [RichText]
+  {
+    // Sends to a node that has just started are always slow.
+    var faults = problems.filter { $0.kind != .down }.map {
+      (nodes: $0.nodes, interval: $0.interval)
+    }
+    faults += findings.borrowed.filter { $0.matches(.syncDelay) }.map {
+      ($0.nodes.affected, $0.interval)
+    }
+    let slowed = wording.facts.sync.compactMap { link in
+      link.degradations.filter { period in
+        period.slowestMs > 0
+          && faults.contains { nodes, interval in
+            period.from <= interval.to ?? .max && period.to + Self.leadMs >= interval.from ?? .min
+              && (nodes.contains(link.from) || nodes.contains(link.to))
+          }
+      }.max { $0.slowestMs < $1.slowestMs }.map { (link: link, period: $0) }
+    }
+    // Links with the same rounded figure keep their order.
+    return slowed.sorted { ($0.period.slowestMs + 50) / 100 > ($1.period.slowestMs + 50) / 100 }.map
+    { link, period in
+      let (usual, slow) = (figure(Int64(link.usualMs)), figure(period.slowestMs))
+      return words(
+        period.failed > 0
+          ? WordingSync.slowedAndFailed(
+            count: period.failed, from: link.from, slow: slow, to: link.to, usual: usual)
+          : .slowed(from: link.from, slow: slow, to: link.to, usual: usual))
+    }
+  }
+
+  private var nodeTable: [DocumentBlock] {
+    var delays = wording.facts.visibilityDelays
+    if delays.count > Self.maxRows {
+      delays.sort { $0.samples.last?.milliseconds ?? 0 > $1.samples.last?.milliseconds ?? 0 }
+    }
+    let rows = delays.prefix(Self.maxRows).map { delay -> [RichText] in
+      let figures = [50, 99, 100].map { percent -> RichText in
+        delay.percentile(percent).map(figure) ?? "–"
+      }
+      return [words(delay.node), "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
+    }
+    guard !rows.isEmpty else { return [] }
+    let head = head(.node, .changes) + [words(WordingSync.unknown)]
+    return [.paragraph(words(WordingSync.toVisible)), .table(Table(head: head, rows: rows))]
+      + wording.leftOut(delays.count - rows.count)
+  }
+
+  private var linkTable: [DocumentBlock] {
+    var links = wording.facts.sync
+    if links.count > Self.maxRows {
+      links.sort { ($0.failed + $0.unfinished, $0.maxMs) > ($1.failed + $1.unfinished, $1.maxMs) }
+    }
+    let rows = links.prefix(Self.maxRows).map { link -> [RichText] in
+      let figures = [link.p50Ms, link.p99Ms, link.maxMs].map {
+        link.count > 0 ? figure(Int64($0)) : "–"
+      }
+      let failures: [RichText] = ["\(link.failed)", "\(link.unfinished)"]
+      return ["\(words(link.from)) → \(words(link.to))", "\(link.count)"] + figures + failures
+    }
+    guard !rows.isEmpty else { return [] }
+    let slowed = slowedLinks(wording.facts.nodeProblems, wording.facts.findings)
+    let lead = slowed.prefix(Self.maxSentences) + [words(WordingSync.transfers)]
+    let head = head(.link, .copies) + [WordingHeading.failed, .unfinished].map { words($0) }
+    return [.paragraph(lead.joined(separator: words.gap)), .table(Table(head: head, rows: rows))]
+      + wording.leftOut(links.count - rows.count)
+  }
+
+  private func head(_ name: WordingSync, _ count: WordingSync) -> [RichText] {
+    [words(name), words(count), words(WordingSync.median), "p99", words(WordingSync.worst)]
+  }
+
+  private func figure(_ sample: VisibilityDelay.Sample) -> RichText {
+    let time = figure(sample.milliseconds)
+    return sample.isLowerBound ? words(WordingSync.atLeast(time: time)) : time
+  }
+
+  /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
+  private func figure(_ milliseconds: Int64) -> RichText {
+    let tenths = (milliseconds + 50) / 100
+    if milliseconds < 100 { return words(RoundedDuration(milliseconds)) }
+    let seconds: RichText = "\(tenths / 10).\(tenths % 10)"
+    if tenths < 100 { return words(WordingSync.seconds(number: seconds)) }
+    return words(RoundedDuration(milliseconds, wholeSeconds: true))
+  }
+}
+
+// The figures of the live screen.
+extension SyncDelay {
+  /// The latest delays of one node.
+  struct Current {
+    /// The delay of a change that the node still lacks, or else of the last one that could be measured.
+    var visibility: RichText = "–"
+    /// The time that copies need on the slowest link to the node.
+    var copies: RichText = "–"
+    var isSlow = false
+  }
+
+  /// The delay from which a node is marked as slow.
+  private static let slowMs = Tolerance(isV1: true).late
+  /// How long after its last slow or failed copy a link still counts as degraded.
+  private static let recentMs = OwnDuration.seconds(15)
+
+  var currentByNode: [InputText: Current] {
+    var nodes: [InputText: Current] = [:]
+    for delay in wording.facts.visibilityDelays {
+      guard let sample = delay.pending ?? delay.latest else { continue }
+      let isSlow = sample.isLowerBound || sample.milliseconds >= Self.slowMs
+      nodes[delay.node] = Current(
+        visibility: .toned(figure(sample), isSlow ? .trouble : nil), isSlow: isSlow)
+    }
+    let end = wording.facts.span.to ?? .min
+    for links in wording.facts.sync.grouped(by: \.to) {
+      var node = nodes[links[0].to] ?? Current()
+      let recent = links.flatMap(\.degradations).filter { $0.to + Self.recentMs >= end }
+      if let slowest = recent.map(\.slowestMs).max() {
+        let isFailing = recent.contains { $0.failed > 0 }
+        node.copies = .toned(
+          isFailing ? words(WordingScreen.failing) : figure(slowest), .trouble)
+        node.isSlow = true
+      } else if let usual = links.filter({ $0.count > 0 }).map(\.usualMs).max() {
+        node.copies = figure(Int64(usual))
+      }
+      nodes[links[0].to] = node
+    }
+    return nodes
+  }
+}
