@@ -2,20 +2,19 @@ import Analysis
 import Detectors
 import Primitives
 
-extension Facts {
-  /// The part of the report about one incident; nil if it has none of that number.
-  package func only(incident number: Int) -> Facts? {
-    let grouping = IncidentGrouping(assessment)
-    guard let incident = grouping.incidents.first(where: { $0.number == number }) else {
+extension Diagnosis {
+  /// The part about one incident; nil if it has none of that number.
+  package func only(incident number: Int) -> Diagnosis? {
+    guard let incident = incidents.first(where: { $0.number == number }) else {
       return nil
     }
     let ids = Set(incident.memberIDs)
     let cited = Set(incident.operations.flatMap(\.evidence))
     let places = Dictionary(grouping: incident.subjects, by: \.serviceOnly)
-    func isAffected(_ subject: Subject) -> Bool {
+    func isAffected(_ subject: Facts.Subject) -> Bool {
       places[subject.serviceOnly]?.contains { $0.ip == nil || $0.isSame(as: subject) } == true
     }
-    var copy = self
+    var copy = facts
     // Remarks on its requests say what was ruled out.
     copy.findings.removeAll {
       !ids.contains($0.id) && ($0.severity > .info || cited.isDisjoint(with: $0.evidence))
@@ -32,17 +31,26 @@ extension Facts {
     }
     (copy.wrongListings, copy.uncited) = (incident.wrongListings, [:])
     // Otherwise the answer would say that all nodes were healthy.
-    if copy.nodeProblems.isEmpty, !nodeProblems.isEmpty { copy.includesNodeProblems = false }
-    copy.unfilteredNumbers = grouping.numbers
-    copy.selectedSpan = Interval(
+    if copy.nodeProblems.isEmpty, !facts.nodeProblems.isEmpty { copy.includesNodeProblems = false }
+    copy.unfilteredNumbers = numbers
+    copy.selectedSpan = Facts.Interval(
       from: incident.interval.from.map { $0 - Tolerance.recovery },
       to: incident.isOver ? incident.interval.to.map { $0 + Tolerance.recovery } : nil)
-    let hasTimeRange = filters.contains { $0.option == "--since" || $0.option == "--until" }
-    copy.showsAllTasks = (showsAllTasks || !hasTimeRange) && copy.hasTasks(of: self)
-    return copy
+    let wanted = withoutKnown.tasks.map(\.id)
+    let hasTimeRange = facts.filters.contains { ["--since", "--until"].contains($0.option) }
+    let hadAllTasks = facts.showsAllTasks || !hasTimeRange
+    copy.showsAllTasks = hadAllTasks && copy.hasTasks(wanted)
+    return Diagnosis(copy)
   }
 
-  func hasTasks(of whole: Facts) -> Bool {
-    Set(tasks.map(\.id)).isSuperset(of: whole.withoutKnown.tasks.map(\.id))
+}
+
+extension Facts {
+  /// Gives the incidents of a selection the numbers that they have in the `whole` diagnosis.
+  package mutating func relate(to whole: Diagnosis) {
+    unfilteredNumbers = whole.numbers
+    showsAllTasks = hasTasks(whole.tasks.map(\.id))
   }
+
+  fileprivate func hasTasks(_ ids: [String]) -> Bool { Set(TaskList(self).tasks.map(\.id)).isSuperset(of: ids) }
 }

@@ -72,10 +72,12 @@ extension Facts {
     Dictionary(firstOf: known.flatMap { entry in entry.matches.map { ($0, entry.because) } })
   }
 
-  /// The report without the problems acknowledged in `--known`; answers and alerts are based on it.
+  fileprivate var hasKnownProblems: Bool { known.contains { !$0.matches.isEmpty } }
+
+  /// The facts without the problems acknowledged in `--known`; answers and alerts are based on it.
   /// - Complexity: O(findings); O(1) where nothing is known
   package var withoutKnown: Facts {
-    guard known.contains(where: { !$0.matches.isEmpty }) else { return self }
+    guard hasKnownProblems else { return self }
     let ids = Set(known.flatMap(\.matches))
     let targets = Dictionary(
       grouping: findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map(\.subject),
@@ -118,5 +120,15 @@ extension Facts.Finding {
   var names: [InputText] {
     let named = [nodes.operated, nodes.executed, nodes.owner, nodes.from, nodes.to]
     return nodes.affected + named.compactMap(\.self) + subject.names
+  }
+}
+
+extension Diagnosis {
+  /// The diagnosis without the problems acknowledged in `--known`; the other incidents keep their numbers.
+  package var withoutKnown: Diagnosis {
+    guard facts.hasKnownProblems else { return self }
+    var rest = facts.withoutKnown
+    rest.unfilteredNumbers = numbers
+    return Diagnosis(rest)
   }
 }

@@ -82,7 +82,7 @@ extension Facts {
 
   /// The part of the report about `word`, with the node problems and unidentified console actions that may affect it.
   /// - Complexity: O(findings + operations)
-  package func about(_ word: InputText) -> Facts {
+  fileprivate func about(_ word: InputText, numbers: IncidentNumbers) -> Facts {
     let isNode = nodes.contains { $0.id == word }
     let asked = Set(consumers(named: word).map(\.name))
     let ownSubjects = subjects(named: word)
@@ -97,7 +97,7 @@ extension Facts {
           && (one.subject.service == nil || services.contains(one.subject.serviceOnly))
         return named.contains(one.subject) || mayBeMeant
       }
-      + assessment.clicks(
+      + clicks(
         among: retriedClicks,
         stillOpenOn: ownSubjects.filter { $0.ip != nil && !$0.serviceOnly.names.contains(word) })
     let operations = operations.filter {
@@ -127,7 +127,7 @@ extension Facts {
     }
     var copy = without(findings: Set(findings.map(\.id)).subtracting(kept))
     (copy.unresolvedIssues, copy.operations, copy.nodeProblems) = (open, operations, problems)
-    (copy.wrongListings, copy.unfilteredNumbers) = (rows, incidentNumbers)
+    (copy.wrongListings, copy.unfilteredNumbers) = (rows, numbers)
     for index in problems.indices {
       copy.nodeProblems[index].findings.removeAll { !kept.contains($0) }
       if !isNode {
@@ -166,4 +166,9 @@ extension Facts {
 extension Facts.Operation {
   /// The operation's subject and all of its candidate subjects.
   fileprivate var subjects: [Facts.Subject] { [subject] + candidates.map(\.subject) }
+}
+
+extension Diagnosis {
+  /// The part about an instance, service, client, node or application.
+  package func about(_ word: InputText) -> Diagnosis { Diagnosis(facts.about(word, numbers: numbers)) }
 }

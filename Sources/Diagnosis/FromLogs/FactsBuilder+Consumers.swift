@@ -86,7 +86,7 @@ extension FactsBuilder {
     }
     var periods: [Facts.Timeline.VisibilityPeriod] = [
       count > 0
-        ? .init(state: .shown) : .init(state: .unknown, reason: WordingConsumer.noList.message)
+        ? .init(state: .shown) : .init(state: .unknown, reason: .noList)
     ]
     for group in changes.sorted(by: { $0.line.at < $1.line.at }).grouped(by: \.line.at) {
       let at = group[0].line.at
@@ -99,7 +99,7 @@ extension FactsBuilder {
       periods.append(
         .init(
           from: at.milliseconds, state: state,
-          reason: state == .unknown ? WordingConsumer.stopped.message : nil,
+          reason: state == .unknown ? .consumerStopped : nil,
           evidence: evidence.ids(group.map(\.line))))
     }
     return periods

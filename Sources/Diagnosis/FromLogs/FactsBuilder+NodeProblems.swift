@@ -9,45 +9,39 @@ extension FactsBuilder {
   /// Problems are derived from all node and link findings, including those that filters exclude.
   func nodeProblems(_ problems: [NodeProblem], _ reportedFindings: [Finding]) -> [NodeProblem] {
     LogAssessment.attributing(
-      reportedFindings, to: problems.filter { isInSpan($0.began, $0.ended) })
+      reportedFindings, to: problems.filter { selection.includes(from: $0.began, to: $0.ended) })
   }
 
-  /// Converts a node problem for the report, resolving its finding indices to ids.
-  func nodeProblem(_ one: NodeProblem, _ reportedFindings: [Facts.Finding]) -> Facts.NodeProblem {
-    // The id must stay the same if a broken link later turns out to be an isolated node.
-    let first = one.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
-
-    var made = wording(one).worded
-    made.title = made.title.worded(isStandalone: isStandalone)
-    made.text = made.text.worded(isStandalone: isStandalone)
-    made.advice = made.advice.map { $0.worded(isStandalone: isStandalone) }
-    made.removedAt = one.removedAt?.milliseconds
-    // A lost majority cites the lines of the outages that make it up.
-    let parts = one.kind == .majorityLost ? [one.kind.rawValue] : []
-    (made.id, made.interval) = (
-      id("d-", parts, opener: first), Facts.Interval(one.began, one.ended)
-    )
-    made.evidence = evidence.ids(one.evidence)
-    made.findings = one.findings.map { reportedFindings[$0].id }
-    if let request = resetPeers(for: one), let command = request.command {
-      made.command = command
-      if request.api.isV3 {
-        made.advice = made.advice.map { [$0, WordingTask.successProvesNothing.message].paragraph }
-      }
-    }
-    made.reach = one.reach.map {
+  /// Names a node problem, and resolves the indices of its findings to ids.
+  func nodeProblem(_ problem: NodeProblem, _ findings: [Facts.Finding]) -> Facts.NodeProblem {
+    let consequences = problem.findings.map { findings[$0] }
+    var details = details(of: problem)
+    details.malfunctions = consequences.filter { $0.isMalfunction && $0.isOngoing }
+    var made = Facts.NodeProblem(details)
+    made.id = id(of: problem)
+    made.interval = Facts.Interval(problem.began, problem.ended)
+    made.removedAt = problem.removedAt?.milliseconds
+    made.evidence = evidence.ids(problem.evidence)
+    made.findings = consequences.map(\.id)
+    made.reach = problem.reach.map { link in
       Facts.NodeProblem.Reach(
-        from: node($0.direction.from) ?? "", to: node($0.direction.to) ?? "", distro: $0.distro,
-        raft: $0.raft)
+        from: node(link.direction.from) ?? "", to: node(link.direction.to) ?? "", distro: link.distro,
+        raft: link.raft)
     }
-    if let outage = one.pod { describe(outage, in: &made) }
-    for finding in one.findings.lazy.map({ reportedFindings[$0] })
-    where finding.isMalfunction && finding.isOngoing {
-      made.add(
-        malfunction: finding,
-        replacesAdvice: (one.isUnresponsive || one.cause == nil) && one.pod == nil)
-    }
+    made.pod = problem.pod
+    if let outage = problem.pod { made.nodes = [InputText(outage.node)] }
     return made
+  }
+
+  private func id(of problem: NodeProblem) -> String {
+    if let outage = problem.pod {
+      return StableID([outage.node, String(outage.began), String(outage.cause == .created)]).text(prefix: "d-")
+    }
+    // The id must stay the same if a broken link later turns out to be an isolated node.
+    let first = problem.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
+    // A lost majority cites the lines of the outages that make it up.
+    let parts = problem.kind == .majorityLost ? [problem.kind.rawValue] : []
+    return id("d-", parts, opener: first)
   }
 
   /// Gives each problem that still blocks the sync the instances that nodes lack.
@@ -61,7 +55,7 @@ extension FactsBuilder {
     }
   }
 
-  private func wording(_ one: NodeProblem) -> NodeProblemWording {
+  private func details(of one: NodeProblem) -> Facts.NodeProblem.Details {
     // A peer that does not answer its leader has no logs, so it goes by its address.
     let silent = one.cause == .raftPort ? one.peers : []
     let peer =
@@ -70,7 +64,7 @@ extension FactsBuilder {
     // Lines without a date may follow the last one that has one.
     let end = min((one.repairedAt ?? one.ended).milliseconds, facts.span.to ?? .max)
     let address = one.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
-    return NodeProblemWording(
+    var details = Facts.NodeProblem.Details(
       problem: one, nodes: nodes(one.nodes) + silent.map { InputText($0) },
       others: nodes(
         clusterState.servers.filter {
@@ -78,12 +72,17 @@ extension FactsBuilder {
         }),
       raftPort: MemberPort.raft.number(of: address),
       isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
-      isInPod: isInPod, hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
+      isStandalone: isStandalone, isInPod: isInPod, hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
       durationMs: max(0, end - one.began.milliseconds),
-      ends: (node(one.reporter) ?? "–", peer ?? "–"))
+      reporter: node(one.reporter), peer: peer, resetPeers: resetPeers(for: one))
+    if let outage = one.pod {
+      details.consoleError = pods?.errors[outage.console] ?? nil
+      details.podClock = clock
+    }
+    return details
   }
 
-  /// The command that repairs changed addresses, if all nodes agree on the list that it sends.
+  /// The request that repairs changed addresses, if all nodes agree on the list that it sends.
   private func resetPeers(for one: NodeProblem) -> ResetPeersRequest? {
     let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
     // 2.0.4 does not know the command.
@@ -92,10 +91,10 @@ extension FactsBuilder {
     else {
       return nil
     }
-    var api = listCommand
+    var api = api
     // Only 3.x has this group.
     if one.groups.contains("lock_acquire_service_v2") { api.isV3 = true }
-    return lists.first.map { ResetPeersRequest(members: $0, api: api) }
+    return lists.first.flatMap { ResetPeersRequest(members: $0, api: api) }
   }
 
   /// The rows of the member table; logs show which peers miss a node only by the failures that still go on.

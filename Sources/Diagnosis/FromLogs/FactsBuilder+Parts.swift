@@ -37,16 +37,7 @@ extension FactsBuilder {
     return subject
   }
 
-  /// Describes a subject, with a fallback text if no log line names it.
-  func describe(_ subject: Facts.Subject) -> Message {
-    name(subject, address: subject.address)?.message ?? WordingNote.unnamedInstance.message
-  }
 
-  /// Operation ids hash this text, so rewording it changes ids that users have stored.
-  private func name(_ subject: Facts.Subject, address: InputText?) -> InputText? {
-    guard let service = subject.service else { return address ?? subject.client }
-    return address.map { "\($0) (\(service))" } ?? service
-  }
 
   // MARK: operations
 
@@ -82,11 +73,14 @@ extension FactsBuilder {
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence))
   }
 
+  /// Stands for the subject in the id of an operation if no line names one; users have stored such ids.
+  private static let unnamedInstance: InputText = "an instance not named in any line"
+
   /// The stable id of an operation on the given subject.
   func id(of operation: Operation, _ subject: Facts.Subject) -> String {
     // Released ids have an IPv6 address without brackets.
     let address = subject.ip.map { ip in subject.port.map { "\(ip):\($0)" } ?? ip }
-    let text = name(subject, address: address) ?? describe(subject).text(in: .en)
+    let text = subject.label(address: address) ?? Self.unnamedInstance
     var id = StableID(["operation"])
     append(Citation(operation.opener), to: &id)
     id.append(text.unredacted)
@@ -122,13 +116,6 @@ extension FactsBuilder {
     return made
   }
 
-  /// Explains why a candidate cause is considered likely or unlikely.
-  func explanation(_ cause: CandidateCause) -> Message {
-    let node = node(cause.node)
-    return cause.because.message(
-      aside: node.map { WordingNote.aside(what: $0).message } ?? Message(),
-      ms: RoundedDuration(cause.number), n: cause.number, node: node ?? "–")
-  }
 
   // MARK: findings
 
@@ -141,27 +128,18 @@ extension FactsBuilder {
     let key = [
       finding.rule.rawValue, finding.key, nodes.affected.joined(separator: ",").unredacted,
     ]
-    let descriptor = finding.rule.descriptor
+    let scope = adviceScope(of: finding.affected.first ?? .none)
     var logged = finding.logged
     logged?.isInCluster = clusterState.showsCluster
-    var scope: AdviceScope { adviceScope(of: finding.affected.first ?? .none) }
     logged?.scope = scope
-    let words = logged?.words ?? descriptor.words(finding.variant.rawValue, for: scope)
-    let fields = logged?.placeholders ?? [:]
-    func fill(_ template: Bilingual) -> Message {
-      Message(template, placeholders(of: template)) {
-        value(of: $0, in: finding, subject, nodes) ?? fields[$0]?.message
-      }
+    let releases = finding.releases.map { release in
+      Facts.Finding.Release(
+        version: release.version, nodes: self.nodes(release.nodes) + release.others.map { InputText($0) })
     }
-    let request =
-      finding.rule == .operationFailed ? finding.opener.flatMap { requestKinds[$0.ref] } : nil
-    let title =
-      request.flatMap {
-        FailedRequestWording.title(
-          of: $0, on: describe(subject),
-          node: (nodes.operated ?? nodes.executed)?.message ?? NameList(nodes.affected).message,
-          status: Int(finding.measured[.status] ?? 200), variant: finding.variant)
-      } ?? fill(words.title)
+    let details = Facts.Finding.Details(
+      loggedSubject: subject, detail: InputText(finding.detail), key: InputText(finding.key),
+      request: finding.opener.flatMap { requestKinds[$0.ref] }, releases: releases, scope: scope,
+      error: logged)
     return Facts.Finding(
       id: id("f-", key, opener: finding.opener), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
@@ -169,64 +147,14 @@ extension FactsBuilder {
       severity: finding.severity, verdict: finding.verdict,
       subject: subject, nodes: nodes, interval: Facts.Interval(finding.began, finding.ended),
       healed: finding.healed, measured: finding.measured,
-      // Mark uncertainty in the title, since some outputs show nothing else.
-      title: finding.verdict == .possible ? WordingNote.possibly(what: title).message : title,
-      text: fill(words.text),
-      usualCause: logged.map { fill($0.usualCause) },
-      advice: words.advice.map { AdviceFormatter.safe(fill($0), fields: fields) },
+      origin: .rule(details),
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
-      references: finding.logged?.references ?? descriptor.texts.references,
+      references: finding.logged?.references ?? finding.rule.descriptor.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true,
-      titleFields: logged?.titleFields.mapValues { InputText($0) }
-        ?? title.names(for: [RulePlaceholder.peer, .detail, .key].map(\.rawValue)),
-      failedRequest: request, mayBeOver: finding.logged?.doubt != nil,
+       mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost.map { InputText($0) })
   }
 
-  /// The value of a placeholder in the texts of a finding.
-  private func value(
-    of name: String, in finding: Finding, _ subject: Facts.Subject, _ roles: Facts.NodeRoles
-  ) -> Message? {
-    guard let placeholder = RulePlaceholder(rawValue: name) else {
-      guard let measure = Measure(rawValue: name) else { return nil }
-      let isOptional = measure == .backAfterMs || measure == .lastBeatBeforeMs
-      return finding.measured[measure].map(measure.message) ?? (isOptional ? Message("?") : nil)
-    }
-    var affected: Message { NameList(roles.affected).message }
-    var operated: Message { (roles.operated ?? roles.executed)?.message ?? affected }
-    let (detail, offset) = (InputText(finding.detail), finding.measured[.offMs])
-    switch placeholder {
-    case .subject: return describe(subject)
-    case .node: return operated
-    case .affected: return affected
-    case .executed: return roles.executed?.message ?? operated
-    case .from: return roles.from?.message ?? operated
-    case .to: return roles.to?.message ?? affected
-    case .detail: return Message(detail.isEmpty ? "–" : detail)
-    case .peer:
-      guard let to = roles.to else { return detail.isEmpty ? affected : detail.message }
-      return Message(detail.isEmpty || detail == to ? to : "\(to) (\(detail))")
-    case .removal: return WordingRemoval(finding.opener.flatMap { requestKinds[$0.ref] }).message
-    case .key: return finding.logged == nil ? finding.key.message : nil
-    case .ahead: return offset.map { RoundedDuration($0).message }
-    case .apart: return offset.map { RoundedDuration(abs($0)).message }
-    case .low: return (finding.measured[.lowMs] ?? offset)?.message
-    case .high: return (finding.measured[.highMs] ?? offset)?.message
-    case .others, .fixed: return nil
-    case .member: return (roles.to ?? InputText(finding.key)).message
-    case .releases where finding.releases.isEmpty: return WordingNote.unknownReleases.message
-    case .releases:
-      return finding.releases.map { release in
-        let names = NameList(nodes(release.nodes) + release.others.map { InputText($0) })
-        return WordingNote.runsRelease(nodes: names, version: "\(release.version)").message
-      }.joined(separator: Bilingual(", ", "，"))
-    }
-  }
 }
 
-extension Measure {
-  func message(_ value: Int64) -> Message {
-    isDuration ? RoundedDuration(value).message : value.message
-  }
-}

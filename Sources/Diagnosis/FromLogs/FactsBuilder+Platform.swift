@@ -3,9 +3,9 @@ import Primitives
 
 // The version and the platform of the servers, which decide the paths of commands and the choice of advice.
 extension FactsBuilder {
-  var listCommand: InstanceListCommand {
+  var api: NodeAPI {
     let settings = clusterState.requestSettings
-    return InstanceListCommand(
+    return NodeAPI(
       isV3: !clusterState.servers.isEmpty && clusterState.servers.allSatisfy { api(of: $0) == .v3 },
       contextPath: InputText(settings.contextPath), needsLogin: settings.needsLogin)
   }

@@ -15,9 +15,9 @@ extension FactsBuilder {
     let now = pods.readAt + shift
     // Logs without a volume begin only after the restart.
     let start = facts.span.from.map { min($0, now) - Tolerance.longestStart }
-    let from = since?.milliseconds ?? start ?? now - Self.podLookbackMs
+    let from = selection.since?.milliseconds ?? start ?? now - Self.podLookbackMs
     let outages = pods.outages.map { $0.shifted(byMs: shift) }.filter {
-      $0.ended ?? .max >= from && Instant($0.began) <= until ?? .distantFuture
+      $0.ended ?? .max >= from && selection.includes(beginning: Instant($0.began))
     }
     return assessment.conclusions(
       with: outages.map { one in
@@ -39,15 +39,4 @@ extension FactsBuilder {
       ? offset : 0
   }
 
-  /// Replaces the texts of a problem with what Kubernetes says.
-  func describe(_ outage: PodOutage, in made: inout Facts.NodeProblem) {
-    let wording = PodOutageWording(
-      outage: outage, isOver: made.isOver, clock: clock, error: pods?.errors[outage.console] ?? nil)
-    made.id = Self.id("d-", [outage.node, String(outage.began), String(outage.cause == .created)])
-    made.nodes = [InputText(outage.node)]
-    (made.title, made.text, made.advice) = (wording.title, wording.text, wording.advice)
-    made.pod = .init(
-      cause: outage.cause, at: outage.stoppedAt ?? outage.began, event: wording.event.message,
-      isStuck: outage.isStuck)
-  }
 }

@@ -104,11 +104,11 @@ extension FactsBuilder {
   }
 
   private func cell(_ listing: InstanceListing, at moment: Instant) -> ClusterStatus.Cell {
-    let reason = listing.reason.flatMap { WordingListing(rawValue: $0.rawValue) }.map { wording in
-      let since = listing.reasonSince ?? moment
-      return wording.message(
-        duration: RoundedDuration(max(0, moment - since), wholeSeconds: true),
-        node: node(listing.writer) ?? "", time: clock.second(since.milliseconds))
+    let since = listing.reasonSince ?? moment
+    let reason = listing.reason.map {
+      ClusterStatus.Reason.logged(
+        $0, writer: node(listing.writer) ?? "", since: NodeTime(milliseconds: since.milliseconds, clock: clock),
+        durationMs: max(0, moment - since))
     }
     return ClusterStatus.Cell(
       state: listing.state, since: listing.since?.milliseconds,

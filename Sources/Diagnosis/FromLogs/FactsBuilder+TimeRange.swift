@@ -1,43 +1,40 @@
 import Primitives
 import Analysis
-import Detectors
+package import Detectors
 
 // What `--since` and `--until` leave out of a report.
 extension FactsBuilder {
-  /// A builder for the same report without filters, which numbers the incidents; nil if the filters hide nothing.
-  func unfiltered(_ results: [OperationResult], _ assessment: LogAssessment) -> FactsBuilder? {
-    guard since != nil || until != nil || !only.isEmpty || !skip.isEmpty else { return nil }
-    let showsAll =
-      assessment.findings.allSatisfy(isWanted) && pods == nil
-      && results.allSatisfy { isInSpan($0) && $0.findings.allSatisfy(isWanted) }
-      && assessment.issues.allSatisfy { $0.since <= until ?? .distantFuture }
-      && assessment.problems.allSatisfy { isInSpan($0.began, $0.ended) }
-    guard !showsAll else { return nil }
-    let whole = FactsBuilder(
-      clusterState: clusterState, nodeNames: nodeNames.map(\.unredacted), base: facts)
-    (whole.retention, whole.context, whole.maxListLength) = (retention, context, maxListLength)
-    (whole.memberViews, whole.pods, whole.listsAllCauses) = (memberViews, pods, false)
-    return whole
+  /// True if the selection leaves something out, so that only the whole facts can number the incidents.
+  package func hidesAnything(of assessment: LogAssessment, results: [OperationResult]) -> Bool {
+    guard selection.hasTimeRange || !selection.hasAllRules else { return false }
+    guard pods == nil, assessment.findings.allSatisfy(selection.includes),
+      assessment.issues.allSatisfy({ selection.includes(beginning: $0.since) }),
+      assessment.problems.allSatisfy({ selection.includes(from: $0.began, to: $0.ended) })
+    else { return true }
+    return !results.allSatisfy { result in
+      selection.includes(result.operation, under: retention) && result.findings.allSatisfy(selection.includes)
+    }
   }
 
   /// Records the effect of the requested time range on the finished report.
   func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {
-    guard since != nil || until != nil else { return }
+    guard selection.hasTimeRange else { return }
+    
     let all = assessment.findings + results.flatMap { assessment.requests.findings(of: $0) }
-    let hidden = all.filter { !isInSpan($0.began, $0.ended) }
+    let hidden = all.filter { !selection.includes(from: $0.began, to: $0.ended) }
     // A bound outside the logs is no filter.
-    if let since, since.milliseconds <= facts.span.from ?? .min,
+    if let since = selection.since, since.milliseconds <= facts.span.from ?? .min,
       !hidden.contains(where: { $0.ended < since })
     {
       facts.filters.removeAll { $0.option == "--since" }
     }
-    if let until, until.milliseconds >= facts.span.to ?? .max,
+    if let until = selection.until, until.milliseconds >= facts.span.to ?? .max,
       !hidden.contains(where: { $0.began > until })
     {
       facts.filters.removeAll { $0.option == "--until" }
     }
     facts.selectedSpan = selectedSpan
-    if let until, until.milliseconds < facts.span.to ?? .min { facts.until = until.milliseconds }
+    if let until = selection.until, until.milliseconds < facts.span.to ?? .min { facts.until = until.milliseconds }
   }
 
   /// The requested range, widened to the whole of each reported problem.
@@ -52,7 +49,7 @@ extension FactsBuilder {
       + facts.nodeProblems.map(\.interval)
       + facts.unresolvedIssues.map { Facts.Interval(from: $0.since, to: facts.span.to) }
     return Facts.Interval(
-      from: since.map { intervals.compactMap(\.from).reduce($0.milliseconds, min) },
-      to: until.map { intervals.compactMap(\.to).reduce($0.milliseconds, max) })
+      from: selection.since.map { intervals.compactMap(\.from).reduce($0.milliseconds, min) },
+      to: selection.until.map { intervals.compactMap(\.to).reduce($0.milliseconds, max) })
   }
 }

@@ -5,7 +5,7 @@ import Primitives
 // The histories of instances, and their wrong listings.
 extension FactsBuilder {
   /// Selects the services and hosts that `askedNames` stand for.
-  var isAsked: ((ServiceID, NameID) -> Bool)? {
+  package var isAsked: ((ServiceID, NameID) -> Bool)? {
     guard let word = askedNames.last else { return nil }
     let names = clusterState.names
     return { service, host in
@@ -19,12 +19,12 @@ extension FactsBuilder {
   func shownRows(of table: ListingTable, _ findings: [Finding]) -> [(
     row: WrongListing, finding: Int?
   )] {
-    guard context.comparesNodes else { return [] }
+    guard comparesNodes else { return [] }
     return zip(table.rows, table.reporters(among: findings)).filter { row, finding in
       let end = row.to ?? .distantFuture
       let isSelected =
-        finding != nil || !row.operations.isEmpty && (only.isEmpty && skip.isEmpty || row.to == nil)
-      return isSelected && isInSpan(row.from, end) && end >= retention.horizon
+        finding != nil || !row.operations.isEmpty && (selection.hasAllRules || row.to == nil)
+      return isSelected && selection.includes(from: row.from, to: end) && end >= retention.horizon
     }
   }
 
@@ -74,7 +74,7 @@ extension FactsBuilder {
       drawn.tracks = table.history.withAllAbsences(record.tracks)
       return drawn
     }
-    guard since != nil || until != nil else { return all }
+    guard selection.hasTimeRange else { return all }
     let called = Dictionary(grouping: calls) { clusterState.names.ip($0.instance) }
     let isAsked = isAsked
     return all.filter { one in
@@ -84,14 +84,13 @@ extension FactsBuilder {
         return true
       }
       return called[one.key.host]?.contains { $0.service == one.key.service } == true
-        || one.tracks.contains { $0.steps.dropFirst().contains { isInSpan($0.from, $0.from) } }
+        || one.tracks.contains { $0.steps.dropFirst().contains { selection.includes(from: $0.from, to: $0.from) } }
     }
   }
 
   func addInstances(of finding: Finding, to made: inout Facts.Finding) {
     made.instances = finding.instances.map {
-      Facts.AffectedInstance(
-        subject(of: $0.key),
+      Facts.AffectedInstance(subject: subject(of: $0.key),
         period: Facts.Interval(from: $0.from.milliseconds, to: $0.to?.milliseconds))
     }
     made.emptyServices = finding.emptyServices.map { subject($0, .none, .none, persistent: nil) }
@@ -110,8 +109,7 @@ extension FactsBuilder {
     var made = Facts.Timeline(subject: subject(of: record.key), trace: record.filterIndex)
     made.nodes = zip(clusterState.servers, record.tracks).map { node, track in
       Facts.Timeline.NodeHistory(
-        node: self.node(node) ?? "", periods: periods(of: track),
-        usualDelayMs: usualDelayMs(on: node))
+        node: self.node(node) ?? "", periods: periods(of: track))
     }
     made.removalPeriods = record.removals.map { _, period in
       Facts.Interval(
@@ -134,7 +132,7 @@ extension FactsBuilder {
     for (index, step) in track.steps.enumerated() {
       let end = track.end(of: index)
       let to = end == .distantFuture ? nil : end.milliseconds
-      let reason = step.state == .unknown ? step.reason?.chartText : nil
+      let reason = step.state == .unknown ? step.reason.map(Facts.Timeline.Doubt.init) : nil
       if let last = periods.indices.last, periods[last].state == .init(step.state),
         periods[last].reason == reason
       {
@@ -145,7 +143,7 @@ extension FactsBuilder {
         Facts.Timeline.VisibilityPeriod(
           from: index == 0 ? nil : step.from.milliseconds, to: to, state: .init(step.state),
           reason: reason,
-          wasDown: step.state == .unknown && step.reason == .down,
+          
           evidence: evidence.ids(step.evidence)))
     }
     return periods

@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Primitives
 
-// Tasks about instances and services: their texts, their causes, and the requests that fix them.
+// Tasks about instances and services: their remedies, their causes, and the requests that fix them.
 extension FactsBuilder {
   /// Converts the unresolved issues for the report.
   ///
@@ -32,75 +32,95 @@ extension FactsBuilder {
   }
 
   private func unresolvedIssue(
-    _ one: UnresolvedIssue, _ problems: [NodeProblem], connectionsExpireAt expiry: Instant?
+    _ issue: UnresolvedIssue, _ problems: [NodeProblem], connectionsExpireAt expiry: Instant?
   ) -> Facts.UnresolvedIssue {
-    var made = Facts.UnresolvedIssue(
-      kind: one.kind, reason: one.reason, isCertain: one.isCertain, verdict: one.identified,
-      subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
-      evidence: evidence.ids(one.evidence))
-    let texts = texts(of: one, made)
-    made.text = texts.text.worded(isStandalone: isStandalone)
-    made.advice = texts.advice.map { AdviceFormatter.safe($0).worded(isStandalone: isStandalone) }
-    if let expiry, expiryOfOldConnection(one) != nil {
-      let end = WordingTask.connectionExpires(time: clock.second(expiry.milliseconds))
-      made.advice = made.advice.map { [$0, end.message].paragraph }
+    let details = details(of: issue)
+    var plan = plan(for: issue, details, problems)
+    if let expiry, expiryOfOldConnection(issue) != nil, plan.remedy.step == details.situation.step {
+      plan.remedy.connectionExpiry = NodeTime(milliseconds: expiry.milliseconds, clock: clock)
     }
-    if one.operation >= 0 {
-      let operation = clusterState.operations[one.operation]
-      made.operation = id(of: operation, subject(Finding.Subject(operation)))
-      let blocked = clusterState.servers.filter { isBlocked($0, problems) }
-      let lagging = one.reason == .neverArrived ? one.nodes : []
-      // A repeated request cannot reach a blocked node either.
-      let waiting = lagging.filter(blocked.contains)
-      let target =
-        waiting.isEmpty
-        ? target(for: one.subject, preferring: one.nodes, avoiding: blocked + lagging) : nil
-      if let target {
-        if one.reason == .failed, one.status >= 500, blocked.contains(one.operated) {
-          made.advice = [
-            AdviceFormatter.safe(WordingTask.retryElsewhere(through: node(target) ?? "–"))
-          ]
-        }
-        if one.asked == .offline || one.asked == .delete, one.reason != .twin,
-          one.reason != .unnamed, !one.isGuess
-        {
-          made.command = command(for: one.subject, through: target, advice: &made.advice)
-        }
-      } else if !blocked.isEmpty {
-        let toFix = waiting.isEmpty ? blocked : waiting
-        let cause = LogAssessment.obstacle(on: toFix, among: problems)
-        made.cause = cause.map { facts.nodeProblems[$0].id }
-        let names = NameList(nodes(toFix))
-        if waiting.isEmpty {
-          let first = AdviceFormatter.safe(WordingTask.fixFirst(blocked: names))
-          made.advice = made.advice.map { [first, $0].paragraph }
-        } else {
-          let advice: WordingTask =
-            switch cause.map({ problems[$0].kind }) {
-            case nil: .awaitRaft(blocked: names)
-            case .outsideRaft, .addressChanged, .misconfigured: .awaitRepair(blocked: names)
-            default: .awaitNode(blocked: names)
-            }
-          made.advice = [AdviceFormatter.safe(advice)]
-        }
-      }
+    if lostOfflineStates.contains(issue.operation) {
+      plan.remedy.bug = KnownBug(behind: Rule.offlineRecordExpired.rawValue, on: version(of: issue.operated))
     }
-    if lostOfflineStates.contains(one.operation), case let version = version(of: one.operated),
-      let bug = NacosBug.behind(Rule.offlineRecordExpired.rawValue, on: version)
+    plan.remedy.caveat = plan.request?.caveat
+    return Facts.UnresolvedIssue(
+      kind: issue.kind, reason: issue.reason, isCertain: issue.isCertain, verdict: issue.identified,
+      subject: details.loggedSubject, nodes: nodes(issue.nodes), since: issue.since.milliseconds,
+      operation: operation(of: issue).map { id(of: $0, subject(Finding.Subject($0))) }, cause: plan.obstacle,
+      observation: .logs(details), repair: .own(plan.remedy), request: plan.request.map { .change($0) },
+      evidence: evidence.ids(issue.evidence))
+  }
+
+  private func operation(of issue: UnresolvedIssue) -> Operation? {
+    issue.operation < 0 ? nil : clusterState.operations[issue.operation]
+  }
+
+  private func details(of issue: UnresolvedIssue) -> Facts.UnresolvedIssue.Details {
+    let named = subject(issue.subject)
+    let failed = reconnectTime(issue).map { facts.nodeProblems.nodesDown(around: $0.milliseconds) }
+    return Facts.UnresolvedIssue.Details(
+      situation: .init(issue, hasHost: named.ip != nil), loggedSubject: named, node: node(issue.operated),
+      sender: name(issue.remote), request: operation(of: issue)?.kind, status: Int(issue.status),
+      candidates: issue.candidates.map(subject), hiddenCount: Int(issue.hidden),
+      failedNode: failed?.count == 1 ? failed?.first : nil, namespace: namespace(issue.subject.service),
+      newNamespace: namespace(issue.twin), nodeCount: clusterState.nodeCount, isStandalone: isStandalone)
+  }
+
+  /// A remedy, with the request that carries it out or the id of the node problem that prevents that.
+  private struct Plan {
+    var remedy: Remedy
+    var request: OfflineRequest?
+    var obstacle: String?
+  }
+
+  private func plan(
+    for issue: UnresolvedIssue, _ details: Facts.UnresolvedIssue.Details, _ problems: [NodeProblem]
+  ) -> Plan {
+    var plan = Plan(remedy: Remedy(step: details.situation.step))
+    if plan.remedy.step == .askSender { plan.remedy.names = [details.sender].compactMap(\.self) }
+    if plan.remedy.step == .alignNamespace { plan.remedy.names = [details.namespace] }
+    let blocked = clusterState.servers.filter { isBlocked($0, problems) }
+    if issue.operation >= 0 { planRepetition(of: issue, blocked: blocked, problems, &plan) }
+    if issue.reason == .takenOffline, let instance = offlineInstance(of: issue.subject.service),
+      let target = target(for: instance, preferring: issue.nodes, avoiding: blocked)
     {
-      made.advice = made.advice.continued(by: [bug.sentence(on: version)]) + bug.caveats
+      plan.request = request(for: instance, through: target, putsOnline: true)
+      if plan.request != nil { plan.remedy.instance = subject(instance).address }
     }
-    if one.reason == .takenOffline, let instance = offlineInstance(of: one.subject.service),
-      let target = target(
-        for: instance, preferring: one.nodes,
-        avoiding: clusterState.servers.filter { isBlocked($0, problems) })
-    {
-      let step = WordingTask.onlineOne(instance: subject(instance).address ?? "?")
-      var advice = made.advice.map { [$0, AdviceFormatter.safe(step)].paragraph }
-      made.command = command(for: instance, through: target, putsOnline: true, advice: &advice)
-      if made.command != nil { made.advice = advice }
+    return plan
+  }
+
+  /// Decides through which node to repeat a request, or which nodes to repair first.
+  private func planRepetition(
+    of issue: UnresolvedIssue, blocked: [NodeID], _ problems: [NodeProblem], _ plan: inout Plan
+  ) {
+    let lagging = issue.reason == .neverArrived ? issue.nodes : []
+    // A repeated request cannot reach a blocked node either.
+    let waiting = lagging.filter(blocked.contains)
+    guard waiting.isEmpty else {
+      let obstacle = LogAssessment.obstacle(on: waiting, among: problems)
+      let step: Remedy.Step =
+        switch obstacle.map({ problems[$0].kind }) {
+        case nil: .awaitRaft
+        case .outsideRaft, .addressChanged, .misconfigured: .awaitRepair
+        default: .awaitNode
+        }
+      plan.remedy = Remedy(step: step, names: nodes(waiting))
+      plan.obstacle = obstacle.map { facts.nodeProblems[$0].id }
+      return
     }
-    return made
+    guard let target = target(for: issue.subject, preferring: issue.nodes, avoiding: blocked + lagging)
+    else {
+      plan.remedy.blockedNodes = nodes(blocked)
+      plan.obstacle = LogAssessment.obstacle(on: blocked, among: problems).map { facts.nodeProblems[$0].id }
+      return
+    }
+    if issue.reason == .failed, issue.status >= 500, blocked.contains(issue.operated) {
+      plan.remedy = Remedy(step: .retryElsewhere, names: nodes([target]))
+    }
+    if [.offline, .delete].contains(issue.asked), ![.twin, .unnamed].contains(issue.reason), !issue.isGuess {
+      plan.request = request(for: issue.subject, through: target)
+    }
   }
 
   /// An instance of the service that was taken offline and has not left or been put online since.
@@ -128,24 +148,10 @@ extension FactsBuilder {
     return offline.first
   }
 
-  private func texts(of one: UnresolvedIssue, _ made: Facts.UnresolvedIssue) -> ProblemTexts {
-    let isEverywhere = one.nodes.count == clusterState.nodeCount && clusterState.nodeCount > 1
-    let kind = one.operation < 0 ? nil : clusterState.operations[one.operation].kind
-    let failed =
-      reconnectTime(one).map { facts.nodeProblems.nodesDown(around: $0.milliseconds) } ?? []
-    return WordingIssue.of(one, hasHost: made.subject.ip != nil || one.asked != .offline).texts(
-      candidates: one.candidates.map { describe(subject($0)) }.joined(separator: Bilingual(", ")),
-      failed: failed.count == 1 ? failed[0].message : WordingTask.someNode.message,
-      from: namespace(one.subject.service), hidden: Int(one.hidden),
-      node: node(one.operated) ?? "–",
-      nodes: isEverywhere ? Counted(WordingTask.allNodes, one.nodes.count) : NameList(made.nodes),
-      removal: WordingRemoval(kind), service: made.subject.service ?? "?", status: Int(one.status),
-      subject: describe(made.subject), to: namespace(one.twin), who: name(one.remote) ?? "–")
-  }
 
-  private func namespace(_ service: ServiceID) -> String {
+  private func namespace(_ service: ServiceID) -> InputText {
     let name = service.isNone ? "" : clusterState.names.namespace(service)
-    return name.isEmpty ? "public" : name
+    return name.isEmpty ? "public" : InputText(name)
   }
 
   /// True if, when the logs end, a node can neither make changes nor receive them.
@@ -173,7 +179,7 @@ extension FactsBuilder {
   }
 
   /// Adds the request to an ongoing finding whose advice is to take its instance offline or put it online.
-  func addCommand(to made: inout Facts.Finding, for finding: Finding, _ problems: [NodeProblem]) {
+  func addRequest(to made: inout Facts.Finding, for finding: Finding, _ problems: [NodeProblem]) {
     let rules: [Rule] = [.offlineRecordExpired, .offlineInherited]
     guard rules.contains(finding.rule), made.isOngoing, made.severity >= .warning,
       made.verdict >= .likely
@@ -181,35 +187,33 @@ extension FactsBuilder {
     let blocked = clusterState.servers.filter { isBlocked($0, problems) }
     guard let target = target(for: finding.subject, preferring: finding.affected, avoiding: blocked)
     else { return }
-    made.command = command(
-      for: finding.subject, through: target, putsOnline: finding.rule == .offlineInherited,
-      advice: &made.advice)
+    made.request = request(
+      for: finding.subject, through: target, putsOnline: finding.rule == .offlineInherited)
   }
 
-  /// The command that changes the instance through a node; its limits are appended to the first `advice`.
-  private func command(
-    for instance: Finding.Subject, through target: NodeID, putsOnline: Bool = false,
-    advice: inout [Message]
-  ) -> InputText? {
-    let settings = clusterState.requestSettings
-    let weight = settings.weight(of: instance.instance)
+  /// The request that changes the instance through a node.
+  private func request(
+    for instance: Finding.Subject, through target: NodeID, putsOnline: Bool = false
+  ) -> OfflineRequest? {
     var named = subject(instance)
     if !instance.instance.isNone {
-      named.ip = InputText(
-        clusterState.names.loggedHost(clusterState.names.address(instance.instance)))
+      named.ip = InputText(clusterState.names.loggedHost(clusterState.names.address(instance.instance)))
     }
-    let request = OfflineRequest(
-      subject: named, addresses: addresses(of: target), api: api(of: target),
-      contextPath: InputText(settings.contextPath), needsLogin: settings.needsLogin,
-      weight: weight?.value.text, isWeightInDoubt: weight?.isCertain == false,
-      putsOnline: putsOnline)
-    guard let command = request.command, let first = advice.first else { return request.command }
-    if request.mayChangeWeight {
-      advice[0] = [first, WordingTask.weightUnknown(weight: request.sentWeight).message].paragraph
+    guard var request = OfflineRequest(named, through: addresses(of: target), api: api(of: target))
+    else { return nil }
+    let settings = clusterState.requestSettings
+    let weight = settings.weight(of: instance.instance)
+    request.contextPath = InputText(settings.contextPath)
+    request.needsLogin = settings.needsLogin
+    request.putsOnline = putsOnline
+    if let weight { request.weight = InputText(weight.value.text) }
+    // A request whose parameters were not logged may have changed the weight.
+    if request.api != .v1KeepingWeight, weight?.isCertain != true {
+      request.caveat = .setsWeight(request.weight)
     } else if version(of: target)?.has(.patchForwarded) == false, !clusterState.isStandalone {
-      advice[0] = [first, WordingTask.tryEachNode.message].paragraph
+      request.caveat = .notForwarded
     }
-    return command
+    return request
   }
 
   private func addresses(of id: NodeID) -> [InputText] {

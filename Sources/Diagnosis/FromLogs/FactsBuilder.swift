@@ -2,16 +2,14 @@ package import Analysis
 package import Detectors
 package import Primitives
 
-/// Builds a `Facts` from analysis results: ids become names, facts become sentences, citations become evidence.
+/// Builds `Facts` from the results of the analysis: ids become names, and citations become evidence.
 package final class FactsBuilder {
   let clusterState: ClusterState
   let nodeNames: [InputText]
-  let clock: NodeTimeFormatter
+  let clock: NodeClock
   var facts: Facts
   let evidence = EvidenceList()
-  /// The start of the time range to report (`--since`); nil is unbounded.
-  package var since: Instant?
-  package var until: Instant?
+  package var selection = Selection()
   /// Selects the findings, operations and node problems that a long live run still reports.
   package var retention = Retention()
   /// The number of evidence ids that the finished results of a live run have taken.
@@ -21,9 +19,10 @@ package final class FactsBuilder {
   package var countsInstances = false
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
-  package var context = LogAssessment.Context()
-  package var only: Set<String> = []
-  package var skip: Set<String> = []
+  /// False if a log mixes the lines of several nodes.
+  package var comparesNodes = true
+  /// The number of instances whose history the analysis had no room for.
+  package var omittedHistoryCount = 0
   /// An example record for each group of similar lines that matched no pattern, by index in `Facts.unmatched`.
   package var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
   /// Error line counts by pattern; a pattern is listed as harmless if all its lines are suppressed.
@@ -47,10 +46,6 @@ package final class FactsBuilder {
   private var causes: [Int64: [CauseList]] = [:]
   /// The list converted last, from which the next differs in few causes.
   private var lastCauses: CauseList = ([], [])
-  /// Cache of cause explanations, keyed by the cause without its evidence; there are few distinct ones.
-  private var reasons: [CandidateCause: Message] = [:]
-  /// The placeholders of the texts seen so far, by their length: hashing a text would cost as much as scanning it.
-  private var templates: [Int: [(text: Bilingual, placeholders: [String])]] = [:]
 
   private typealias CauseList = (given: [CandidateCause], converted: [Facts.Cause])
 
@@ -63,7 +58,7 @@ package final class FactsBuilder {
   package init(clusterState: ClusterState, nodeNames: [String], base: Facts) {
     self.clusterState = clusterState
     self.nodeNames = nodeNames.map { InputText($0) }
-    clock = NodeTimeFormatter(base)
+    clock = NodeClock(base)
     facts = base
   }
 
@@ -77,29 +72,18 @@ package final class FactsBuilder {
     (ids.count > 1 ? Set(ids).sorted() : ids).compactMap(node)
   }
 
-  /// Builds the report from operation results and the findings that belong to no operation.
-  package func build(
-    operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
-  ) -> Facts {
-    context.isAsked = isAsked
-    let assessment = LogAssessment(operationResults, standing: standing, clusterState, context)
-    let whole = unfiltered(operationResults, assessment)?.build(operationResults, assessment, texts)
-    facts = build(operationResults, assessment, texts)
-    facts.unfilteredNumbers = whole?.incidentNumbers
-    facts.showsAllTasks = whole.map(facts.hasTasks) ?? true
-    applyTimeRange(operationResults, assessment)
-    return facts
-  }
 
-  private func build(
-    _ operationResults: [OperationResult], _ assessment: LogAssessment, _ texts: some EvidenceLoader
+  /// Builds the facts; a builder can be used only once.
+  package func build(
+    _ assessment: LogAssessment, results operationResults: [OperationResult], texts: some EvidenceLoader
   ) -> Facts {
     let (triage, requests) = (assessment.triage, assessment.requests)
     // An issue lasts until the logs end, so only its start can lie outside the time range.
-    let open = assessment.issues.filter { $0.since <= until ?? .distantFuture }
+    let open = assessment.issues.filter { selection.includes(beginning: $0.since) }
     let concluded = withPodOutages(assessment)
     let standing = concluded.findings.borrowed.filter(retention.shows)
-    (facts.listCommand, facts.isStandalone) = (listCommand, isStandalone)
+    facts.api = api
+    facts.isStandalone = isStandalone
     facts.errorDecisions = errorDecisions(triage)
     facts.harmless =
       (facts.harmless + faults.filter { triage.harmlessPatterns.contains($0.pattern) })
@@ -107,10 +91,10 @@ package final class FactsBuilder {
     var findings: [Finding] = []
     findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
     var listed: [Int] = []
-    let shown = operationResults.borrowed.indices(where: isInSpan)
+    let shown = operationResults.borrowed.indices { selection.includes($0.operation, under: retention) }
     for place in shown where !operationResults[place].findings.isEmpty {
       let operationResult = operationResults[place]
-      let own = requests.findings(of: operationResult).filter(isWanted)
+      let own = requests.findings(of: operationResult).filter(selection.includes)
       if operationResult.lostOfflineState != nil {
         lostOfflineStates.insert(operationResult.operation.id)
       }
@@ -119,7 +103,7 @@ package final class FactsBuilder {
       }
       findings += own
     }
-    findings += standing.borrowed.filter(isWanted)
+    findings += standing.borrowed.filter(selection.includes)
     truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
     let shownProblems = nodeProblems(
       concluded.problems.filter(retention.shows), findings)
@@ -136,7 +120,7 @@ package final class FactsBuilder {
       by: <)
     (evidence.maxCount, evidence.earlierCount) = (maxListLength, earlierEvidenceCount)
     for one in shownProblems { evidence.cite(one.evidence) }
-    let retried = assessment.requests.retried.filter { $0.since <= until ?? .distantFuture }
+    let retried = assessment.requests.retried.filter { selection.includes(beginning: $0.since) }
     for one in open + retried { evidence.cite(one.evidence) }
     cite(listed, operationResults, findings)
     let calls = findings.compactMap(\.calls)
@@ -157,8 +141,8 @@ package final class FactsBuilder {
     facts.evidence = evidence.assignNumbers(texts, nodeNames: nodeNames)
     for (place, example) in examples { facts.unmatched[place].example = evidence.id(example.ref) }
     recordTruncation(maxListLength + evidence.leftOut, "evidence")
-    let reportFindings = numbered(findings, shownProblems)
-    facts.nodeProblems = shownProblems.map { nodeProblem($0, reportFindings) }
+    let namedFindings = numbered(findings, shownProblems)
+    facts.nodeProblems = shownProblems.map { nodeProblem($0, namedFindings) }
     facts.operations = operations(listed, operationResults, shownProblems)
     facts.members = members(standing, history)
     addActivity(assessment)
@@ -168,9 +152,9 @@ package final class FactsBuilder {
     facts.retriedClicks = unresolvedIssues(retried, shownProblems)
 
     facts.timelines = strips.map { timeline($0, history) }
-    facts.wrongListings = wrongListings(rows, of: table, reportFindings, shownProblems)
+    facts.wrongListings = wrongListings(rows, of: table, namedFindings, shownProblems)
     addMissingInstances(shownProblems)
-    if context.archive.leftOut > 0 { facts.omittedCounts["timelines"] = context.archive.leftOut }
+    if omittedHistoryCount > 0 { facts.omittedCounts["timelines"] = omittedHistoryCount }
     if clusterState.consumers.omitted > 0 {
       facts.omittedCounts["consumerLists"] = clusterState.consumers.omitted
     }
@@ -192,9 +176,11 @@ package final class FactsBuilder {
       facts.lastStarts[nodeNames[Int(node.rawValue)]] =
         clusterState.state(of: node).hasLastStartWorked
     }
-    facts.findings = consume reportFindings
+    facts.findings = consume namedFindings
     facts.fillPorts(from: clusterState.ports)
     facts.setFindings(facts.findings)
+    facts.showsAllTasks = true
+    applyTimeRange(operationResults, assessment)
     return facts
   }
 
@@ -214,21 +200,8 @@ package final class FactsBuilder {
     if count > maxListLength { facts.omittedCounts[name] = count - maxListLength }
   }
 
-  /// True if the period overlaps the requested time range.
-  func isInSpan(_ began: Instant, _ ended: Instant) -> Bool {
-    ended >= since ?? .distantPast && began <= until ?? .distantFuture
-  }
 
-  func isInSpan(_ operationResult: OperationResult) -> Bool {
-    retention.shows(operationResult.operation)
-      && operationResult.operation.span.map { isInSpan($0.from, $0.to) } ?? false
-  }
 
-  func isWanted(_ finding: Finding) -> Bool {
-    let rule = finding.rule.rawValue
-    return (only.isEmpty || only.contains(rule)) && !skip.contains(rule)
-      && isInSpan(finding.began, finding.ended)
-  }
 
   /// True if the report lists the operation individually: an offline, online, delete, deregister, write or weight
   /// update, or one that a finding cites.
@@ -296,12 +269,8 @@ package final class FactsBuilder {
     let last = lastCauses
     let made = list.enumerated().map { index, cause in
       if index < last.given.count, last.given[index] == cause { return last.converted[index] }
-      var bare = cause
-      bare.evidence = []
-      let because = reasons[bare] ?? explanation(cause).worded(isStandalone: isStandalone)
-      reasons[bare] = because
-      return Facts.Cause(
-        cause: cause.name, verdict: cause.verdict, because: because,
+      let reason = Facts.Cause.Reason(because: cause.because, node: node(cause.node), number: cause.number)
+      return Facts.Cause(cause: cause.name, verdict: cause.verdict, reason: reason,
         evidence: evidence.ids(cause.evidence))
     }
     lastCauses = (list, made)
@@ -309,23 +278,9 @@ package final class FactsBuilder {
     return made
   }
 
-  func placeholders(of text: Bilingual) -> [String] {
-    let length = text.zh.utf8.count
-    if let known = templates[length]?.first(where: { $0.text == text }) {
-      return known.placeholders
-    }
-    let names = text.placeholders
-    // The texts of logged errors may quote the input, so their number has no limit.
-    if templates[length]?.count ?? 0 < 8 { templates[length, default: []].append((text, names)) }
-    return names
-  }
 
   // MARK: ids
 
-  /// A stable id: the prefix followed by a hash of the identifying parts.
-  static func id(_ prefix: String, _ parts: [String]) -> String {
-    StableID(parts).text(prefix: prefix)
-  }
 
   /// Adds what identifies a record, wherever its file lies.
   func append(_ citation: Citation?, to id: inout StableID) {
@@ -356,7 +311,7 @@ package final class FactsBuilder {
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       made.addBug(
         on: clusterState.nodeCount > 0 ? version(of: finding.affected.first ?? .none) : nil)
-      addCommand(to: &made, for: finding, problems)
+      addRequest(to: &made, for: finding, problems)
       // Two findings of one rule from one record about different nodes.
       let count = seen[made.id, default: 0]
       seen[made.id] = count + 1

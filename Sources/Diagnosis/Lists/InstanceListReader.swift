@@ -7,8 +7,8 @@ struct InstanceListReader {
   private(set) var writes: [InstanceRequest] = []
   /// The nodes that were asked for a list, including those that gave none.
   private(set) var nodes: [InputText] = []
-  /// The list command that fits the logs and the requests read so far.
-  private(set) var command: InstanceListCommand
+  /// The API that fits the logs and the requests read so far.
+  private(set) var api: NodeAPI
   let naming: InstanceListNodes
   private var failures: [(node: InputText, service: Facts.Subject, problem: Facts.InputProblem)] =
     []
@@ -23,7 +23,7 @@ struct InstanceListReader {
   }
 
   init(_ transcripts: [HTTPTranscript], facts: Facts, status: ClusterStatus) {
-    command = facts.listCommand
+    api = facts.api
     naming = InstanceListNodes(
       nodes: facts.nodes.filter { status.nodes.contains($0.id) },
       membersWithoutLogs: status.membersWithoutLogs, paths: transcripts.map(\.path))
@@ -44,9 +44,9 @@ struct InstanceListReader {
     var unnamed: [Facts.Subject?: Int] = [:]
     for (exchange, request) in zip(transcript.exchanges, requests) {
       if let request, !request.path.contains("/console/") {
-        command.contextPath = InputText(request.contextPath)
-        command.isV3 = command.isV3 || request.path.contains("/v3/")
-        command.needsLogin = command.needsLogin || exchange.command.contains("accessToken".utf8)
+        api.contextPath = InputText(request.contextPath)
+        api.isV3 = api.isV3 || request.path.contains("/v3/")
+        api.needsLogin = api.needsLogin || exchange.command.contains("accessToken".utf8)
       }
       if exchange.responses.contains(where: { MemberListAnswer($0) != nil }) { continue }
       if var request, request.method != "GET" {
@@ -61,9 +61,8 @@ struct InstanceListReader {
         let node = InputText(name ?? fallback + number)
         if !nodes.contains(node) {
           guard nodes.count < Self.maxNodes else {
-            let text = WordingList.tooManyNodes(count: Self.maxNodes)
-            return failures.append(
-              (node, Facts.Subject(), Facts.InputProblem(InputText(file), text)))
+            let problem = Facts.InputProblem(InputText(file), .tooManyNodes(most: Self.maxNodes))
+            return failures.append((node, Facts.Subject(), problem))
           }
           nodes.append(node)
         }
@@ -88,26 +87,29 @@ struct InstanceListReader {
       (list.node, list.source) = (node, source)
       return lists.append(list)
     }
-    let reason: WordingList
+    let reason: Facts.InputProblem.ResponseFault
     switch status {
-    case 401, 403: (reason, command.needsLogin) = (.refused(node: node), true)
-    case 410, 501: (reason, command.isV3) = (.apiRemoved(node: node), true)
-    case _ where (document?["data"] ?? document)?["ip"] != nil: reason = .singleInstance(node: node)
-    case _ where document == nil && body.hasPrefix("{"): reason = .truncated(node: node)
-    case _ where body.isEmpty || body.hasPrefix("curl:"): reason = .noResponse(node: node)
-    default: reason = .notAList(node: node)
+    case 401, 403:
+      reason = .refused
+      api.needsLogin = true
+    case 410, 501:
+      reason = .apiRemoved
+      api.isV3 = true
+    case _ where (document?["data"] ?? document)?["ip"] != nil: reason = .singleInstance
+    case _ where document == nil && body.hasPrefix("{"): reason = .truncated
+    case _ where body.isEmpty || body.hasPrefix("curl:"): reason = .noResponse
+    default: reason = .notAList
     }
     let service = request?.service ?? Facts.Subject()
     fail(reason, node: node, host: request?.host, service: service, source: source)
   }
 
   private mutating func fail(
-    _ reason: WordingList, node: InputText, host: String?, service: Facts.Subject,
+    _ reason: Facts.InputProblem.ResponseFault, node: InputText, host: String?, service: Facts.Subject,
     source: InputText
   ) {
-    let request = command.text(for: service, addresses: host.map { [InputText($0)] } ?? [])
-    let text = WordingList.askAgain(command: request, reason: reason)
-    failures.append((node, service, Facts.InputProblem(source, text)))
+    let request = ListRequest(service, addresses: [host].compactMap(\.self).map { InputText($0) }, api: api)
+    failures.append((node, service, Facts.InputProblem(source, .response(reason, node: node, request: request))))
   }
 
   /// Completes the service of each list that lacks its command, from the logs and the other lists.
@@ -129,7 +131,7 @@ struct InstanceListReader {
       }
       if list.service.service == nil || list.service.namespace == nil {
         fail(
-          .noService(node: list.node), node: list.node, host: nil, service: list.service,
+          .noService, node: list.node, host: nil, service: list.service,
           source: list.source)
       } else {
         lists.append(list)

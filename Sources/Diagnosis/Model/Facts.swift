@@ -2,7 +2,7 @@ package import Analysis
 import Detectors
 package import Primitives
 
-/// The result of an analysis, as described by the schema `nacoscope.report/1`.
+/// What the input of a run shows, with names instead of ids and without a sentence.
 ///
 /// Times are milliseconds since the epoch on the reference node's clock unless noted. Lists are sorted, so equal runs
 /// give equal values.
@@ -16,7 +16,7 @@ package struct Facts: Sendable {
   package var nodes: [Node] = [] { didSet { input = InputKind(self) } }
   /// The members of the cluster when the logs end, or as they answered.
   package var members: [Member] = []
-  /// The number of members whose logs were not given; not part of the JSON report.
+  /// The number of members whose logs were not given.
   var unreadMemberCount = 0
   package var operations: [Operation] = []
   /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
@@ -29,13 +29,13 @@ package struct Facts: Sendable {
   package var nodeProblems: [NodeProblem] = []
   /// The time at which the whole cluster was shut down, in ms since the epoch; nil if it is still running.
   package var shutdown: Int64?
-  /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
+  /// True if the shutdown ended nodes that were still starting.
   package var gaveUpStarting = false
-  /// True if the logs show that the servers run standalone; not part of the JSON report.
+  /// True if the logs show that the servers run standalone.
   var isStandalone = false
-  /// Nodes still starting when their logs end, with the time the start began; not part of the JSON report.
+  /// Nodes still starting when their logs end, with the time the start began.
   package var starting: [(node: InputText, since: Int64)] = []
-  /// Whether the latest logged start succeeded, by application name; not part of the JSON report.
+  /// Whether the latest logged start succeeded, by application name.
   package var lastStarts: [InputText: Bool] = [:]
   /// Issues that are unresolved when the logs end, the most important first.
   package var unresolvedIssues: [UnresolvedIssue] = []
@@ -45,25 +45,25 @@ package struct Facts: Sendable {
   package var timelines: [Timeline] = []
   /// In order of start time.
   package var wrongListings: [WrongListing] = []
-  /// The applications that hold lists or made failed calls; not part of the JSON report.
+  /// The applications that hold lists or made failed calls.
   package var consumers: [Consumer] = []
-  /// The present state of the instances, if it was asked for; not part of the JSON report.
+  /// The present state of the instances, if it was asked for.
   package var status: ClusterStatus?
-  /// The numbers of instances, if metrics are written; not part of the JSON report.
+  /// The numbers of instances, if metrics are written.
   package var instanceCounts: InstanceCounts?
-  /// The name that `about` narrowed the report to; not part of the JSON report.
+  /// The name that `about` narrowed the report to.
   var askedName: InputText?
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
   package var harmless: [PatternSummary] = []
-  /// The reason why each logged error is or is not a task, for `-v`; not part of the JSON report.
+  /// The reason why each logged error is or is not a task, for `-v`.
   package var errorDecisions: [ErrorDecision] = []
-  /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
+  /// Explanations of the matched lines, filled only for short excerpts.
   package var meanings: [PatternSummary] = []
   /// True if one of `meanings` is a change of the registry.
   package var showsChange = false
-  /// The conclusions from the heartbeats and syncs in a few lines.
-  package var readings: [Message] = []
+  /// The heartbeats and syncs in a few lines, the most telling first.
+  package var traffic: [TrafficSeries] = []
   package private(set) var input = InputKind.nothing(.applications)
   /// True if dated application lines are followed by lines that have only a time of day.
   var endsUndated: Bool {
@@ -71,12 +71,11 @@ package struct Facts: Sendable {
       && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
   }
   package var unmatched: [UnmatchedLineGroup] = []
-  /// The pasted or saved HTTP responses; not part of the JSON report.
+  /// The pasted or saved HTTP responses.
   package var responses = Responses() { didSet { input = InputKind(self) } }
-  /// Set if the members were asked; not part of the JSON report.
+  /// Set if the members were asked.
   package var registry: RegistrySummary? { didSet { input = InputKind(self) } }
-  /// How to ask the nodes for an instance list; not part of the JSON report.
-  var listCommand = InstanceListCommand()
+  package internal(set) var api = NodeAPI()
   package var inputProblems: [InputProblem] = []
   /// Input byte counts by outcome (parsed, skipped and so on).
   package var coverage = ByteTotals()
@@ -103,7 +102,7 @@ package struct Facts: Sendable {
   package var older: Interval?
   /// True if a live run has dropped what was over before `span`, so that only open problems are older.
   package var isRolling = false
-  /// Set if the report lacks the finished results of a live run, which were over before this time; not part of the JSON report.
+  /// Set if the report lacks the finished results of a live run, which were over before this time.
   package var recentSince: Int64?
   /// Earlier nacoscope outputs that were found among the logs and skipped.
   ///
@@ -113,11 +112,11 @@ package struct Facts: Sendable {
   package var known: [KnownIssue] = []
   /// Command-line options that exclude something from the report.
   package var filters: [Filter] = []
-  /// The time that `--since` and `--until` select, with the problems that reach beyond it; not part of the JSON report.
+  /// The time that `--since` and `--until` select, with the problems that reach beyond it.
   var selectedSpan = Interval()
-  /// The time given with `--until`, if the logs go on after it; not part of the JSON report.
+  /// The time given with `--until`, if the logs go on after it.
   var until: Int64?
-  /// True if a time range or an incident was selected, and that hides no task; not part of the JSON report.
+  /// True if a time range or an incident was selected, and that hides no task.
   var showsAllTasks = false
   /// The numbers of the incidents before the first filter; nil without a filter.
   var unfilteredNumbers: IncidentNumbers?
@@ -150,9 +149,9 @@ package struct Facts: Sendable {
     package var zone: [Zone] = []
     package var clock: ClockOffset?
     package var logs: [LogCoverage] = []
-    /// The time of the newest line, on the node's own clock; not part of the JSON report.
+    /// The time of the newest line, on the node's own clock.
     package var newest: Int64?
-    /// What the node's lane in a chart shows, by kind and then by time; not part of the JSON report.
+    /// What the node's lane in a chart shows, by kind and then by time.
     var activity: [Activity] = []
     /// The longest stall of a second or more in the last 15 minutes, or 0; nil if the logs would not show one.
     package var longestRecentStallMs: Int64?
@@ -220,21 +219,14 @@ package struct Facts: Sendable {
     package var maxMs = 0
     package var failed = 0
     package var unfinished = 0
-    /// The median delay of the sends that were not slow; not part of the JSON report.
+    /// The median delay of the sends that were not slow.
     package var usualMs = 0
-    /// The periods of slow or failed sends; not part of the JSON report.
+    /// The periods of slow or failed sends.
     package var degradations: [SyncDegradation] = []
     package init() {}
   }
 
-  package struct UnevaluatedRule: Sendable {
-    package var rule = ""
-    package var node: InputText?
-    package var reason = Message()
-    package var remedy = Message()
-  }
 
-  package typealias PatternSummary = (pattern: String, count: Int, says: Message)
 
   package struct UnmatchedLineGroup: Sendable {
     package var log = ""
@@ -245,22 +237,6 @@ package struct Facts: Sendable {
     package var example: String?
   }
 
-  package struct InputProblem: Sendable {
-    package var source: InputText = ""
-    package var message = Message()
-    /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
-    package var isRejection = false
-    /// Whether this run cannot read the format of the input; not part of the JSON report.
-    package var isUnsupportedFormat = false
-    /// True if some lines were lost and the log is read on; not part of the JSON report.
-    package var isPastLoss = false
-    /// Whether `unreadNodes` has this problem too; not part of the JSON report.
-    package var isUnreadNode = false
-    /// True if the input was read, but a table of the analysis was full; not part of the JSON report.
-    package var isFullTable = false
-    /// True if every member answered, but the answers may lack instances; not part of the JSON report.
-    package var isDoubt = false
-  }
 
   package struct Evidence: Sendable {
     package var id = ""

@@ -98,3 +98,11 @@ extension Facts.Member {
     }.sorted(on: { ($0.node.byteCount, $0.node) }, by: <)
   }
 }
+
+extension Facts.Member {
+  /// True for the versions whose reply to a subscription includes offline instances.
+  var repliesWithOfflineInstances: Bool {
+    guard let version = version.flatMap({ ServerVersion($0.unredacted) }) else { return false }
+    return version >= ServerVersion(2, 0) && version < ServerVersion(2, 1, 1)
+  }
+}

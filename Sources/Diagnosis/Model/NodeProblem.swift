@@ -14,20 +14,16 @@ extension Facts {
     /// True if the problem ended before the logs do.
     package var isOver = false
     package internal(set) var verdict = Certainty.possible
-    package var title = Message()
-    package var text = Message()
-    package var advice: [Message] = []
-    /// The choice of texts, and the port that they name; not part of the JSON report.
-    package var wording: (key: String, port: Int)?
-    /// True if the node was shut down cleanly, or has left the cluster; not part of the JSON report.
+    package internal(set) var origin: Origin
+    /// True if the node was shut down cleanly, or has left the cluster.
     package var isOrderly = false
-    /// True if the node was removed from the members; not part of the JSON report.
+    /// True if the node was removed from the members.
     package var hasLeft = false
-    /// True for maintenance that has gone as it should; not part of the JSON report.
+    /// True for maintenance that has gone as it should.
     package var isPlanned = false
-    /// True for a closed port without any sign of recovery; not part of the JSON report.
+    /// True for a closed port without any sign of recovery.
     package var isPortStillClosed = false
-    /// True if the interval spans several pauses; not part of the JSON report.
+    /// True if the interval spans several pauses.
     package var isIntermittent = false
     package var evidence: [String] = []
     /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
@@ -36,48 +32,23 @@ extension Facts {
     package var findings: [String] = []
     /// The causes that nothing excludes, if there are several.
     package var candidates: [NodeCause] = []
-    /// A shell command that repairs the problem; the JSON report has it under `tasks`.
-    package var command: InputText?
-    /// True if answers of the members show the problem, and no log does; not part of the JSON report.
+    /// True if answers of the members show the problem, and no log does.
     package var isFromAnswers = false
-    /// The severity without any consequence; not part of the JSON report.
+    /// The severity without any consequence.
     package internal(set) var minSeverity = Severity.notice
-    /// Set if the status of a pod shows the problem; not part of the JSON report.
-    package var pod: PodEvent?
+    /// Set if the status of a pod shows the problem.
+    @Boxed package var pod: PodOutage?
     /// The cause, if only one remains.
     package var cause: NodeCause?
     /// Who reached whom; empty unless the problem is one of the network of three to nine nodes.
     package var reach: [Reach] = []
-    /// The number of members when it began; not part of the JSON report.
+    /// The number of members when it began.
     package var memberCount = 3
     /// When the fault itself ended, if the nodes needed longer to recover from it.
     package var repairedAt: Int64?
-    /// When the node was removed from the members during the problem; not part of the JSON report.
+    /// When the node was removed from the members during the problem.
     package var removedAt: Int64?
 
-    package init(
-      id: String = "", kind: Analysis.NodeProblem.Kind? = nil, nodes: [InputText] = [],
-      interval: Interval = Interval(), isOver: Bool = false, verdict: Certainty = .possible,
-      title: Message = Message(), text: Message = Message(), advice: [Message] = [],
-      wording: (key: String, port: Int)? = nil, isOrderly: Bool = false, hasLeft: Bool = false,
-      isPlanned: Bool = false, isPortStillClosed: Bool = false, isIntermittent: Bool = false,
-      evidence: [String] = [], missingInstances: [MissingInstance] = [], findings: [String] = [],
-      candidates: [NodeCause] = [], command: InputText? = nil, isFromAnswers: Bool = false,
-      minSeverity: Severity = .notice, pod: PodEvent? = nil, cause: NodeCause? = nil,
-      reach: [Reach] = [], memberCount: Int = 3
-    ) {
-      (self.id, self.kind, self.nodes) = (id, kind, nodes)
-      (self.interval, self.isOver, self.verdict) = (interval, isOver, verdict)
-      (self.title, self.text, self.advice) = (title, text, advice)
-      (self.wording, self.isOrderly, self.hasLeft) = (wording, isOrderly, hasLeft)
-      (self.isPlanned, self.isPortStillClosed, self.isIntermittent) = (
-        isPlanned, isPortStillClosed, isIntermittent
-      )
-      (self.evidence, self.missingInstances, self.findings) = (evidence, missingInstances, findings)
-      (self.candidates, self.command, self.isFromAnswers) = (candidates, command, isFromAnswers)
-      (self.minSeverity, self.pod, self.cause) = (minSeverity, pod, cause)
-      (self.reach, self.memberCount) = (reach, memberCount)
-    }
 
     /// The state of both channels from one node to another.
     package struct Reach: Sendable {
@@ -86,10 +57,6 @@ extension Facts {
       package var distro: LinkState
       package var raft: LinkState
 
-      package init(from: InputText, to: InputText, distro: LinkState, raft: LinkState) {
-        (self.from, self.to, self.distro) = (from, to, distro)
-        self.raft = raft
-      }
     }
 
     package var start: Int64 { interval.from ?? 0 }
@@ -120,18 +87,6 @@ extension Facts {
     /// True for a slow node that has hurt nobody so far.
     package var isMild: Bool { kind == .slow && minSeverity < .warning }
 
-    package struct PodEvent: Sendable {
-      package var cause: PodOutage.Cause
-      package var at: Int64
-      package var event: Message
-      /// True if waiting is unlikely to bring the node back.
-      package var isStuck: Bool
-
-      package init(cause: PodOutage.Cause, at: Int64, event: Message, isStuck: Bool) {
-        (self.cause, self.at, self.event) = (cause, at, event)
-        self.isStuck = isStuck
-      }
-    }
 
     /// - Complexity: O(`findings`) only for a node that is still down or misconfigured
     func hasReason(among findings: [Finding]) -> Bool {
@@ -156,26 +111,22 @@ extension Facts {
     package var nodes: [InputText] = []
     package var subject = Subject()
 
-    package init(nodes: [InputText] = [], subject: Subject = Subject()) {
-      (self.nodes, self.subject) = (nodes, subject)
-    }
   }
 }
 
 extension Facts.NodeProblem {
-  /// Creates the problem with its cause, certainty and severity, but without id, times and texts.
-  package init(_ problem: NodeProblem, nodes: [InputText], isFromAnswers: Bool) {
+  /// Creates the problem with its cause, certainty and severity, but without id and times.
+  init(_ details: Details) {
+    let problem = details.problem
     self.init(
-      kind: problem.kind, nodes: nodes, isOver: problem.isOver, verdict: problem.verdict)
-    isPortStillClosed =
-      problem.kind == .portClosed && !problem.isOver && !problem.isPartlyRecovered && !isFromAnswers
-      && problem.candidates.isEmpty
-    (isOrderly, hasLeft, isPlanned) = (problem.isOrderly, problem.hasLeft, problem.isPlanned)
-    (isIntermittent, candidates) = (problem.isIntermittent, problem.candidates)
-    (self.isFromAnswers, memberCount) = (isFromAnswers, problem.memberCount)
+      kind: problem.kind, nodes: details.nodes, isOver: problem.isOver, verdict: problem.verdict,
+      origin: .observed(details), isOrderly: problem.isOrderly, hasLeft: problem.hasLeft,
+      isPlanned: problem.isPlanned, isPortStillClosed: details.isPortStillClosed,
+      isIntermittent: problem.isIntermittent, candidates: problem.candidates,
+      isFromAnswers: details.isFromAnswers,
+      minSeverity: Self.severity(of: problem, isFromAnswers: details.isFromAnswers),
+      memberCount: problem.memberCount, repairedAt: problem.repairedAt?.milliseconds)
     if problem.candidates.isEmpty, problem.definition.kind == problem.kind { cause = problem.cause }
-    minSeverity = Self.severity(of: problem, isFromAnswers: isFromAnswers)
-    repairedAt = problem.repairedAt?.milliseconds
   }
 
   private static func severity(of problem: NodeProblem, isFromAnswers: Bool) -> Severity {
@@ -205,7 +156,7 @@ extension Facts.NodeProblem {
       id: id, rule: kind?.rawValue ?? "",
       severity: all.lazy.filter { caused.contains($0.id) }.map(\.severity).reduce(minSeverity, max),
       verdict: verdict, nodes: Facts.NodeRoles(affected: nodes), interval: interval,
-      healed: isOver, title: title, text: text, advice: advice, evidence: evidence,
+      healed: isOver, origin: .nodeProblem(self), evidence: evidence,
       restsOnAnswers: isFromAnswers)
   }
 }

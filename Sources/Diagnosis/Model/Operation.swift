@@ -7,9 +7,6 @@ extension Facts {
     package var node: InputText
     package var interval: Interval
 
-    package init(node: InputText, interval: Interval) {
-      (self.node, self.interval) = (node, interval)
-    }
   }
 
   package struct Operation: Sendable {
@@ -35,20 +32,6 @@ extension Facts {
     package var candidates: [OperationCandidate] = []
     package var evidence: [String] = []
 
-    package init(
-      id: String = "", kind: Kind = .write, subject: Subject = Subject(),
-      identified: Certainty = .proved, requestedAt: NodeInterval? = nil,
-      executedAt: NodeInterval? = nil, by: (address: InputText, agent: InputText)? = nil,
-      via: Channel? = nil, status: Int? = nil, weight: (from: Double?, to: Double)? = nil,
-      effects: [NodeEffect] = [], differential: [Cause] = [], candidates: [OperationCandidate] = [],
-      evidence: [String] = []
-    ) {
-      (self.id, self.kind, self.subject) = (id, kind, subject)
-      (self.identified, self.requestedAt, self.executedAt) = (identified, requestedAt, executedAt)
-      (self.by, self.via, self.status) = (by, via, status)
-      (self.weight, self.effects, self.differential) = (weight, effects, differential)
-      (self.candidates, self.evidence) = (candidates, evidence)
-    }
   }
 
   package struct NodeEffect: Sendable {
@@ -62,15 +45,6 @@ extension Facts {
     package var evidence: [String] = []
     package var lag: PropagationLag?
 
-    package init(
-      node: InputText = "", state: OperationEffect.State = .notEvaluable, interval: Interval? = nil,
-      delayMs: (low: Int, high: Int)? = nil, basis: String? = nil,
-      reason: OperationEffect.Reason? = nil, evidence: [String] = [], lag: PropagationLag? = nil
-    ) {
-      (self.node, self.state, self.interval) = (node, state, interval)
-      (self.delayMs, self.basis, self.reason) = (delayMs, basis, reason)
-      (self.evidence, self.lag) = (evidence, lag)
-    }
   }
 
   /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
@@ -82,25 +56,23 @@ extension Facts {
     /// Id of the node problem that caused the lag.
     package var cause: String?
 
-    package init(milliseconds: Int64, isOver: Bool, isCertain: Bool, cause: String? = nil) {
-      (self.milliseconds, self.isOver, self.isCertain) = (milliseconds, isOver, isCertain)
-      self.cause = cause
-    }
   }
 
   package struct Cause: Sendable {
+    /// Why the cause has its verdict.
+    package struct Reason: Sendable, Hashable {
+      package let because: Because
+      /// The node that the reason is about; nil for all.
+      package let node: InputText?
+      /// Milliseconds, a count or an HTTP status.
+      package let number: Int64
+    }
+
     package var cause: CandidateCause.Name
     package internal(set) var verdict = Certainty.notEvaluable
-    package var because = Message()
+    package var reason: Reason
     package var evidence: [String] = []
 
-    package init(
-      cause: CandidateCause.Name, verdict: Certainty = .notEvaluable, because: Message = Message(),
-      evidence: [String] = []
-    ) {
-      (self.cause, self.verdict, self.because) = (cause, verdict, because)
-      self.evidence = evidence
-    }
   }
 
   package struct OperationCandidate: Sendable {
@@ -109,13 +81,6 @@ extension Facts {
     package internal(set) var verdict = Certainty.possible
     package var evidence: [String] = []
 
-    package init(
-      kind: Operation.Kind = .write, subject: Subject = Subject(), verdict: Certainty = .possible,
-      evidence: [String] = []
-    ) {
-      (self.kind, self.subject, self.verdict) = (kind, subject, verdict)
-      self.evidence = evidence
-    }
   }
 }
 

@@ -14,6 +14,13 @@ extension Facts {
       case unknown
     }
 
+    /// Why a state is unknown.
+    package enum Doubt: Sendable {
+      case wasDown, stoodStill, sharedAddress, notNamed, onlySizes, heldTwice, noLog, silent, noPush
+      /// The consumer has logged no list yet, or has stopped.
+      case noList, consumerStopped
+    }
+
     /// The time that a change usually takes to reach all nodes.
     package static let usualDelayMs = Tolerance.usualSync
 
@@ -25,33 +32,19 @@ extension Facts {
       package var to: Int64?
       package var state: State
       /// The explanation for an unknown state.
-      package var reason: Message?
-      /// True if the state is unknown because the node was down; not part of the JSON report.
-      package var wasDown = false
+      package var reason: Doubt?
       /// Ids of the lines that prove the state; empty if it is only inferred.
       package var evidence: [String] = []
 
-      package init(
-        from: Int64? = nil, to: Int64? = nil, state: State, reason: Message? = nil,
-        wasDown: Bool = false, evidence: [String] = []
-      ) {
-        (self.from, self.to, self.state) = (from, to, state)
-        (self.reason, self.wasDown, self.evidence) = (reason, wasDown, evidence)
-      }
+      package var wasDown: Bool { reason == .wasDown }
+
     }
 
     package struct NodeHistory: Sendable, Equatable {
       package var node: InputText
       /// Contiguous periods in time order.
       package var periods: [VisibilityPeriod]
-      /// How long the node's version of Nacos may take to show a change; not part of the JSON report.
-      package var usualDelayMs = Timeline.usualDelayMs
 
-      package init(
-        node: InputText, periods: [VisibilityPeriod], usualDelayMs: Int64 = Timeline.usualDelayMs
-      ) {
-        (self.node, self.periods, self.usualDelayMs) = (node, periods, usualDelayMs)
-      }
 
       /// The periods, with adjacent offline and unregistered ones merged.
       package var listed: [VisibilityPeriod] {
@@ -77,20 +70,13 @@ extension Facts {
     /// Periods in which the instance should not be listed because it was removed or offline; not part of the JSON
     /// report.
     package var removalPeriods: [Interval] = []
-    /// The index of the trace filter that selected this instance, if any; not part of the JSON report.
+    /// The index of the trace filter that selected this instance, if any.
     package var trace: Int?
-    /// The nodes whose logs do not show the state when it mattered, if the instance was asked about; not part of the JSON report.
+    /// The nodes whose logs do not show the state when it mattered, if the instance was asked about.
     package var nodesNotShown: [InputText] = []
-    /// What happened to the instance, if it was asked about; not part of the JSON report.
+    /// What happened to the instance, if it was asked about.
     package var events: [Event] = []
 
-    package init(
-      subject: Subject = Subject(), nodes: [NodeHistory] = [], consumers: [ConsumerHistory] = [],
-      removalPeriods: [Interval] = [], trace: Int? = nil
-    ) {
-      (self.subject, self.nodes, self.consumers) = (subject, nodes, consumers)
-      (self.removalPeriods, self.trace) = (removalPeriods, trace)
-    }
   }
 }
 
@@ -119,5 +105,22 @@ extension [Facts.Timeline.VisibilityPeriod] {
         made.append(one)
       }
     }
+  }
+}
+
+extension Facts.Timeline.Doubt {
+  init(_ reason: ListingReason) {
+    self =
+      switch reason {
+      case .down: .wasDown
+      case .paused, .slept: .stoodStill
+      case .sharedAddress: .sharedAddress
+      case .beforeLogs, .neverRegistered: .notNamed
+      case .ambiguousList, .unnamedDeparture, .unidentifiedWrite: .onlySizes
+      case .heldTwice: .heldTwice
+      case .logsEnd, .notConnected, .noNamingLog, .logHole, .logsMissing, .changeNotLogged: .noLog
+      case .missedPush: .silent
+      default: .noPush
+      }
   }
 }

@@ -20,26 +20,12 @@ extension Facts {
     package var operation: String?
     /// Id of the node problem that must be fixed first.
     package var cause: String?
-    package var text = Message()
-    package var advice: [Message] = []
-    /// A shell command that fixes the issue, or nil if no single request does.
-    package var command: InputText?
+    package internal(set) var observation: Observation
+    package internal(set) var repair: Repair
+    /// The request that fixes or settles the issue; nil if no single one does.
+    @Boxed package internal(set) var request: Request?
     package var evidence: [String] = []
 
-    package init(
-      kind: Detectors.UnresolvedIssue.Kind = .stillShown,
-      reason: Detectors.UnresolvedIssue.Reason = .unknown, isCertain: Bool = false,
-      verdict: Certainty = .proved, subject: Subject = Subject(), nodes: [InputText] = [],
-      since: Int64? = nil, operation: String? = nil, cause: String? = nil,
-      text: Message = Message(), advice: [Message] = [], command: InputText? = nil,
-      evidence: [String] = []
-    ) {
-      (self.kind, self.reason, self.isCertain) = (kind, reason, isCertain)
-      (self.verdict, self.subject, self.nodes) = (verdict, subject, nodes)
-      (self.since, self.operation, self.cause) = (since, operation, cause)
-      (self.text, self.advice, self.command) = (text, advice, command)
-      self.evidence = evidence
-    }
 
     /// True for a failed console action whose instance no log line names.
     package var isUnnamed: Bool { reason == .unnamed }
@@ -61,7 +47,66 @@ extension Facts.UnresolvedIssue {
       id: operation ?? "", rule: kind.rawValue,
       severity: severity, verdict: verdict,
       subject: subject, nodes: Facts.NodeRoles(affected: nodes),
-      interval: Facts.Interval(from: since), healed: false, title: text, advice: advice,
+      interval: Facts.Interval(from: since), healed: false, origin: .issue(self),
       evidence: evidence)
+  }
+}
+
+extension Facts.UnresolvedIssue {
+  /// What shows the issue.
+  package indirect enum Observation: Sendable {
+    case logs(Details)
+    /// Saved lists: its nodes list the instance, and the others do not or have it offline.
+    case listedBySome(others: [InputText], isOffline: Bool)
+    case healthDiffers(nodes: [InputText], others: [InputText])
+    case weightDiffers(nodes: [InputText], others: [InputText])
+    /// A list says that the protection threshold of the service is reached.
+    case protected
+    /// A pasted write that no list confirms; after a delete, the client may register again.
+    case unconfirmedWrite(isAnswered: Bool, mayReturn: Bool)
+    /// The members answer differently about the instance of a lag.
+    case answers(Facts.Finding)
+    case stored(StoredText)
+  }
+
+  package indirect enum Repair: Sendable {
+    case own(Remedy)
+    /// That of the difference between the answers which confirms the issue.
+    case like(Facts.Finding)
+    case stored(StoredText)
+  }
+
+  package enum Request: Sendable {
+    case change(OfflineRequest)
+    case list(ListRequest)
+  }
+
+  /// What the logs show about the request or the service.
+  package struct Details: Sendable {
+    package let situation: Situation
+    /// The subject as the server logs name it, without a port that another source has added.
+    package let loggedSubject: Facts.Subject
+    /// The node that received the request, its sender, its kind and its HTTP status.
+    package let node: InputText?
+    package let sender: InputText?
+    package let request: Operation.Kind?
+    package let status: Int
+    /// The instances for which a failed click may have been meant.
+    package let candidates: [Facts.Subject]
+    /// The number of instances that are registered but offline.
+    package let hiddenCount: Int
+    /// The node whose failure made the provider reconnect, if only one can have.
+    package let failedNode: InputText?
+    /// The namespace of the service, and the one to which its instances have moved.
+    package let namespace: InputText
+    package let newNamespace: InputText
+    package let nodeCount: Int
+    package let isStandalone: Bool
+  }
+
+  /// True if a cluster has the issue on every node; a list or an answer can end it on some.
+  package var isOnAllNodes: Bool {
+    guard case .logs(let details) = observation else { return false }
+    return details.nodeCount > 1 && nodes.count == details.nodeCount
   }
 }

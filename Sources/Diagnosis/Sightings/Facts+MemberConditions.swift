@@ -10,7 +10,7 @@ extension Facts {
   ) {
     let hasLoggedSwitch = findings.contains { $0.matches(.switchChanged) && $0.isOngoing }
     var risks: [Finding] = []
-    var faults: [(problem: NodeProblem, details: Analysis.NodeProblem)] = []
+    var faults: [(problem: NodeProblem, signs: Analysis.NodeProblem)] = []
     for period in periods {
       let end = period.began.map { period.ended ?? max($0, span.to ?? 0) }
       let interval = Interval(from: period.began, to: end)
@@ -19,7 +19,7 @@ extension Facts {
         guard !hasLoggedSwitch || ![.pushEnabled, .check, .distro].contains(risk.variant) else {
           continue
         }
-        risks.append(risk.finding(during: interval, isOver: period.ended != nil, name: name))
+        risks.append(Finding(risk, during: interval, isOver: period.ended != nil, name: name))
       case .malfunction(let one):
         add(one, during: interval, isOver: period.ended != nil, name: name)
       case .fault(var fault):
@@ -28,20 +28,77 @@ extension Facts {
         let others =
           fault.observers.isEmpty
           ? members.listed.subtracting(fault.members).sorted() : fault.observers
-        var problem = NodeProblemWording(
+        let details = NodeProblem.Details(
           problem: fault.problem, nodes: nodes, others: others.map(name),
           raftPort: MemberPort.raft.number(of: fault.members.first),
           detail: InputText(fault.details.joined(separator: ", ")), isFromAnswers: true,
           isSingleServer: members.listed.count == 1,
-          durationMs: (end ?? 0) - (period.began ?? 0)
-        ).worded
-        problem.id = FactsBuilder.id("d-", [period.condition.key, String(period.began ?? 0)])
+          durationMs: interval.durationMs)
+        var problem = NodeProblem(details)
+        problem.id = StableID([period.condition.key, String(interval.start)]).text(prefix: "d-")
         problem.interval = interval
         faults.append((problem, fault.problem))
       }
     }
-    assessment.add(fromAnswers: faults)
+    add(fromAnswers: faults)
     if !risks.isEmpty { setFindings(findings + risks) }
+  }
+
+  /// Adds a malfunction that answers show, with a finding unless the logs have one.
+  private mutating func add(
+    _ malfunction: MemberMalfunction, during interval: Interval, isOver: Bool, name: (String) -> InputText
+  ) {
+    var made = Finding(malfunction, during: interval, isOver: isOver, name: name)
+    let logged = findings.first { finding in
+      guard finding.matches(malfunction.rule) else { return false }
+      return finding.isOngoing || isOver && finding.interval.upperBound >= made.start
+    }
+    if let logged { made.id = logged.id } else { setFindings(findings + [made]) }
+    addWrongListings(of: malfunction, made, name: name)
+  }
+
+  /// Adds the faults that answers show, unless the logs show a problem of the same node: they have more signs.
+  private mutating func add(
+    fromAnswers faults: [(problem: NodeProblem, signs: Analysis.NodeProblem)]
+  ) {
+    let logged = nodeProblems.filter {
+      !$0.isOver && !$0.isMild && $0.blockage.window(for: [.distro, .raft]) != nil
+    }
+    for (problem, signs) in faults {
+      if problem.kind == .down { extendLoggedOutage(by: problem) }
+      let isLogged =
+        switch problem.kind {
+        case .majorityLost, .clientsCut:
+          nodeProblems.contains { $0.kind == problem.kind && $0.accounts(for: problem) }
+        case .down:
+          nodeProblems.contains {
+            !$0.isFromAnswers && $0.nodes == problem.nodes && !$0.isMinor
+              && $0.accounts(for: problem)
+          }
+        default: logged.contains { $0.nodes.contains(where: problem.nodes.contains) }
+        }
+      guard !isLogged else { continue }
+      var added = problem
+      added.findings = differences(explainedBy: problem, signs).map(\.id)
+      nodeProblems.append(added)
+    }
+    nodeProblems = nodeProblems.sorted(on: { $0.interval.from ?? .max }, by: <)
+  }
+
+  /// Reopens the outage of a node whose logs say that it is up, while it still refuses connections.
+  private mutating func extendLoggedOutage(by refusal: NodeProblem) {
+    guard !refusal.isOver,
+      let index = nodeProblems.lastIndex(where: {
+        $0.kind == .down && !$0.isFromAnswers && !$0.hasLeft && $0.nodes == refusal.nodes
+          && $0.isOver && $0.end >= refusal.start
+      })
+    else { return }
+    let logged = nodeProblems[index]
+    nodeProblems[index].isOver = false
+    nodeProblems[index].interval.to = max(logged.end, refusal.end)
+    nodeProblems[index].origin = refusal.origin
+    nodeProblems[index].isPlanned = logged.isPlanned && refusal.isPlanned
+    nodeProblems[index].minSeverity = max(logged.minSeverity, refusal.minSeverity)
   }
 
   /// Adds the member lists among the responses of transcripts, and returns their number.
@@ -93,5 +150,13 @@ extension MemberListAnswer {
       let document = try? JSONValue(reading: String(decoding: response.body, as: UTF8.self))
     else { return nil }
     self.init(document)
+  }
+}
+
+extension Facts.NodeProblem {
+  /// True if this problem from the logs is the one that answers show; it cannot have ended while they still do.
+  fileprivate func accounts(for other: Self) -> Bool {
+    (!isOver || other.isOver && end >= other.start - Tolerance.recovery)
+      && (!other.isOver || other.end >= start)
   }
 }

@@ -2,54 +2,48 @@ import Analysis
 package import Detectors
 import Primitives
 
-extension Facts {
-  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
-  ///
-  /// The answer lists these on their own. Failed calls and ignored lists are always among them, since their cause does not
-  /// say who was hit.
-  /// - Complexity: O(findings)
-  package var standaloneFindings: [Finding] {
-    func place(_ one: Subject) -> Subject {
-      Subject(service: one.service, ip: one.ip, port: one.port)
-    }
-    let caused = nodeProblems.consequenceIDs
-    let covered = Set(unresolvedIssues.map { place($0.subject) })
-    return findings.borrowed.filter {
-      $0.calls != nil || $0.isIgnoredList
-        || $0.severity >= .notice && !$0.isRisk && !caused.contains($0.id)
-          && ($0.subject == Subject() || !covered.contains(place($0.subject)))
-    }
+/// Decides what is left to do or to check when the logs end, and in which order.
+struct TaskList {
+  private typealias Finding = Facts.Finding
+  private typealias NodeProblem = Facts.NodeProblem
+  private typealias Task = Diagnosis.Task
+
+  private let facts: Facts
+  private let scope: Facts.Scope
+
+  init(_ facts: Facts) {
+    self.facts = facts
+    scope = facts.scope
   }
 
-  /// The minimum time that logs must cover to show that an error at their end persists, in ms.
-  package static let minCoverageMs = OwnDuration.minutes(5)
+
   /// How long a transient disruption (lost peers, leader election, reconnects) may last, in ms.
   private static let transientMs = Tolerance.elections
 
   /// The things to do followed by the things to check, in the order that every output uses.
-  /// - Complexity: O(findings)
-  package var tasks: [Task] {
+  /// - Complexity: O(facts.findings)
+  var tasks: [Diagnosis.Task] {
     // The unresolved issues decide which empty services are tasks.
-    let alone = standaloneFindings.filter { $0.mayBeTask && !$0.isStillEmpty }
-    let lasting = nodeProblems.filter { !$0.isOver }
+    let alone = facts.standaloneFindings.filter { $0.mayBeTask && !$0.isStillEmpty }
+    let lasting = facts.nodeProblems.filter { !$0.isOver }
     let certain = alone.filter { $0.isLeftToDo && isConfirmed($0) }
     // For a node that cannot start, report the reason instead of advising to start it.
     func isReason(_ finding: Finding) -> Bool { lasting.contains { $0.isExplained(by: finding) } }
     let unexplained = lasting.filter { one in !certain.contains { one.isExplained(by: $0) } }
-    let drops = findings.borrowed.filter { $0.isOngoingDrop }
+    let drops = facts.findings.borrowed.filter { $0.isOngoingDrop }
     let dropping = lasting.filter { one in drops.contains { one.findings.contains($0.id) } }
     // A node problem that blocks a task or keeps instances away comes first, however recently it began.
     let blocking = Set(
-      unresolvedIssues.filter(\.isCertain).compactMap(\.cause) + dropping.map(\.id))
+      facts.unresolvedIssues.filter(\.isCertain).compactMap(\.cause) + dropping.map(\.id))
     // Nobody has to start a service that a fault has emptied.
     let emptied = Set(drops.flatMap(\.emptyServices))
-    let uncertain = unresolvedIssues.filter {
+    let uncertain = facts.unresolvedIssues.filter {
       !$0.isCertain && ($0.kind != .empty || !emptied.contains($0.subject.serviceOnly))
     }
     let toDo: [[Task.TaskSource]] = [
       unexplained.filter { blocking.contains($0.id) }.map { .nodeProblem($0) },
       certain.filter(\.isMalfunction).map { .finding($0) },
-      unresolvedIssues.filter(\.isCertain).map { .open($0) },
+      facts.unresolvedIssues.filter(\.isCertain).map { .open($0) },
       certain.filter(isReason).map { .finding($0) },
       unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .nodeProblem($0) },
       certain.filter { !isReason($0) && !$0.isMalfunction }.sorted(
@@ -82,16 +76,16 @@ extension Facts {
 
   /// The ongoing fault that breaks changes all over the cluster, so that what began with it can wait for its repair.
   private var overridingFault: (id: String, since: Int64)? {
-    let malfunctions = findings.borrowed.filter {
+    let malfunctions = facts.findings.borrowed.filter {
       $0.breaksChanges && $0.isOngoing
     }
     guard
-      let problem = nodeProblems.first(where: { one in
+      let problem = facts.nodeProblems.first(where: { one in
         !one.isOver
           && (one.kind == .oldMode || malfunctions.contains { one.findings.contains($0.id) })
       })
     else { return malfunctions.first.map { ($0.id, $0.start - Tolerance.recovery) } }
-    let trigger = nodeProblems.first {
+    let trigger = facts.nodeProblems.first {
       $0.nodes == problem.nodes && $0.end >= problem.start - Tolerance.recovery
     }
     return (problem.id, (trigger ?? problem).start - Tolerance().detection)
@@ -103,18 +97,6 @@ extension Facts {
     return ((error.isOld ? 0 : 2) + (isWeighty ? 1 : 0), error.interval.to ?? 0)
   }
 
-  /// The highest severity overall and among the tasks only, for `--fail-on`; nil if there is none.
-  ///
-  /// A task that is certain counts at least as a warning.
-  package var severities: (all: Severity?, open: Severity?) {
-    let tasks = tasks
-    let certain = tasks.filter(\.isCertain).map { $0.severity(among: findings) }
-    let all =
-      findings.filter { !$0.isRisk }.map(\.severity) + certain
-      + nodeProblems.filter { $0.pod != nil || $0.minSeverity >= .warning }.map(\.minSeverity)
-      + unresolvedIssues.filter(\.isLag).map(\.severity)
-    return (all.max(), tasks.map { $0.severity(among: findings) }.max())
-  }
 
   /// True if the logs confirm the finding well enough to make it a definite task.
   private func isConfirmed(_ finding: Finding) -> Bool {
@@ -148,11 +130,32 @@ extension Facts {
   private func hasLasted(since began: Int64?) -> Bool {
     guard let began, let end = scope.span.to else { return true }
     let isAlone = scope.writers.allSatisfy { $0.logs.count < 2 }
-    return (scope.shutdown ?? end) - began >= (isAlone ? Self.minCoverageMs : Self.transientMs)
+    return (scope.shutdown ?? end) - began >= (isAlone ? Facts.minCoverageMs : Self.transientMs)
   }
 }
 
 extension Facts {
+  /// The minimum time that logs must cover to show that an error at their end persists, in ms.
+  package static let minCoverageMs = OwnDuration.minutes(5)
+
+  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
+  ///
+  /// The answer lists these on their own. Failed calls and ignored lists are always among them, since their cause does not
+  /// say who was hit.
+  /// - Complexity: O(findings)
+  package var standaloneFindings: [Finding] {
+    func place(_ one: Subject) -> Subject {
+      Subject(service: one.service, ip: one.ip, port: one.port)
+    }
+    let caused = nodeProblems.consequenceIDs
+    let covered = Set(unresolvedIssues.map { place($0.subject) })
+    return findings.borrowed.filter {
+      $0.calls != nil || $0.isIgnoredList
+        || $0.severity >= .notice && !$0.isRisk && !caused.contains($0.id)
+          && ($0.subject == Subject() || !covered.contains(place($0.subject)))
+    }
+  }
+
   /// The repeated clicks that may have been meant for one of these instances, unless that has been taken away.
   package func clicks(among retried: [UnresolvedIssue], stillOpenOn instances: Set<Subject>)
     -> [UnresolvedIssue]

@@ -92,6 +92,9 @@ public enum CivilCalendar {
 
 /// Formats times as RFC 3339 in UTC with milliseconds: `2026-11-23T07:30:48.931Z`.
 public enum RFC3339 {
+  /// The years 1 to 9999, in ms since the epoch.
+  public static let years: Range<Int64> = -62_135_596_800_000..<253_402_300_800_000
+
   /// Formats a time given in ms since the epoch.
   ///
   /// Years outside 0...9999, which RFC 3339 cannot represent, get a sign and as many digits as needed.

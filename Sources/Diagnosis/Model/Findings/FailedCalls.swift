@@ -1,3 +1,4 @@
+package import Analysis
 package import Detectors
 package import Primitives
 
@@ -11,9 +12,6 @@ extension Facts {
       package var cause: Cause
       package var milliseconds: Int64
 
-      package init(cause: Cause, milliseconds: Int64) {
-        (self.cause, self.milliseconds) = (cause, milliseconds)
-      }
     }
 
     package var consumer: InputText = ""
@@ -41,19 +39,6 @@ extension Facts {
     /// The slow stages, in the order in which they happened.
     package var stages: [Stage] = []
 
-    package init(
-      consumer: InputText = "", service: InputText? = nil, instance: InputText? = nil,
-      isInferred: Bool = false, count: Int = 0, first: Int64 = 0, last: Int64 = 0,
-      client: String = "", failure: String = "", stoppedAt: Int64? = nil,
-      nodesDroppedAt: Int64? = nil, node: InputText? = nil, nodeDroppedAt: Int64? = nil,
-      droppedAt: Int64? = nil, stages: [Stage] = []
-    ) {
-      (self.consumer, self.service, self.instance) = (consumer, service, instance)
-      (self.isInferred, self.count, self.first) = (isInferred, count, first)
-      (self.last, self.client, self.failure) = (last, client, failure)
-      (self.stoppedAt, self.nodesDroppedAt, self.node) = (stoppedAt, nodesDroppedAt, node)
-      (self.nodeDroppedAt, self.droppedAt, self.stages) = (nodeDroppedAt, droppedAt, stages)
-    }
 
     package var causes: [Cause] { stages.map(\.cause) }
   }

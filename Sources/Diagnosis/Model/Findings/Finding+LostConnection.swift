@@ -10,7 +10,9 @@ extension Facts.Finding {
     var finding = Self()
     finding.rule = "not-connected"
     finding.id = "\(finding.rule)-\(node.unredacted)-\(interval.from ?? 0)"
-    (finding.severity, finding.verdict, finding.healed) = (.warning, .proved, isOver)
+    finding.severity = .warning
+    finding.verdict = .proved
+    finding.healed = isOver
     finding.nodes.affected = [node]
     finding.interval = interval
     return finding

@@ -17,7 +17,7 @@ extension Facts {
   package typealias LogTimeRange = (from: Int64, to: Int64, zoneMinutes: Int?, offset: Int64)
 
   /// A node whose logs could not be read, with the reason and remedy; the report covers only the other nodes.
-  package typealias UnreadNode = (node: InputText, reason: Message)
+  package typealias UnreadNode = (node: InputText, error: Bilingual)
 
   /// Input byte counts by outcome; `bytes` is the sum of the other byte counts.
   package struct ByteTotals: Sendable, Equatable {
@@ -150,7 +150,7 @@ extension Facts {
     /// What texts for people call the members whose name is a host name and a port.
     package var shortNames: [InputText: InputText] = [:]
     /// Sentences about what was left out of the read.
-    var notes: [Message] = []
+    var notes: [Bilingual] = []
 
     var silentNodes: [InputText] { members.filter { $0.silentSince != nil }.map(\.node) }
   }

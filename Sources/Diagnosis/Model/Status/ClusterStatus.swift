@@ -150,21 +150,24 @@ package struct ClusterStatus: Sendable {
     package var isPresumed = false
     /// The node that a consumer is connected to.
     package var node: InputText?
-    /// A whole sentence that names the node: why the state is unknown and which log would show it, or why it lags.
-    package var reason: Message?
+    /// Why the state is unknown, or why it lags.
+    package var reason: Reason?
 
-    package init(
-      state: State, since: Int64? = nil, isInferred: Bool = false, isPresumed: Bool = false,
-      node: InputText? = nil,
-      reason: Message? = nil
-    ) {
-      self.state = state
-      self.since = since
-      self.isInferred = isInferred
-      self.isPresumed = isPresumed
-      self.node = node
-      self.reason = reason
-    }
+  }
+
+  package enum Reason: Sendable, Equatable {
+    /// What the logs of a node or application show or lack, since when and for how long.
+    case logged(ListingReason, writer: InputText, since: NodeTime, durationMs: Int64)
+    /// The members were not asked about this namespace.
+    case notAsked(namespace: InputText)
+    /// No list of the node was given.
+    case noList(node: InputText)
+    /// The node's list at `source`, a file and line, does not settle the state or contradicts the logs.
+    case list(ListDoubt, node: InputText, source: InputText)
+  }
+
+  package enum ListDoubt: Sendable {
+    case onlyDefault, partial, undated, tooEarly, newerThanLogs
   }
 
   /// The last successful write to an instance.
@@ -177,15 +180,5 @@ package struct ClusterStatus: Sendable {
     /// The node that received the request.
     package var node: InputText?
 
-    package init(
-      at: Int64, kind: Facts.Operation.Kind, sender: InputText? = nil,
-      via: Facts.Operation.Channel? = nil, node: InputText? = nil
-    ) {
-      self.at = at
-      self.kind = kind
-      self.sender = sender
-      self.via = via
-      self.node = node
-    }
   }
 }
