@@ -68,12 +68,13 @@ package struct ListDifferences: Sendable {
   package var services: Set<Registry.Service> { Set(open.keys.map(\.service)) }
   /// The open differences that count, the oldest first.
   package var lasting: [Difference] { Self.oldestFirst(open.values.filter(\.isLasting)) }
+  var lastingSplits: [Split] { open.values.filter(\.isLasting).map(\.split) }
 
   package mutating func update(
     _ members: [Registry.Member], services: Set<Registry.Service>, during read: ClosedRange<Int64>,
     lastingMs: (Split) -> Int64
   ) {
-    let answering = members.filter { $0.answersSince != nil }
+    let answering = members.filter(\.isAnswering)
     var splits: [Instance: Split] = [:]
     for service in services {
       let lists = answering.map { $0.lists[service] ?? [:] }
@@ -82,30 +83,30 @@ package struct ListDifferences: Sendable {
           lists.map { $0[address] ?? .absent }, of: answering)
       }
     }
-    let silent = Set(members.filter { $0.answersSince == nil }.map(\.address))
+    let silent = Set(members.filter { !$0.isAnswering }.map(\.address))
     var over: [Difference] = []
-    for var one in open.values
-    where services.contains(one.instance.service) && splits[one.instance] == nil {
-      // The remaining members also agree if those who differ stop answering.
-      let isHidden =
-        answering.isEmpty || one.split.affected.contains(where: silent.contains)
-        || one.split.others.allSatisfy(silent.contains)
-      if one.isLasting, isHidden { continue }
-      open[one.instance] = nil
-      one.ended = max(one.began, read.lowerBound)
-      if one.isLasting { over.append(one) }
+    for var difference in open.values {
+      let instance = difference.instance
+      guard services.contains(instance.service), splits[instance] == nil else { continue }
+      if difference.isLasting, answering.isEmpty || difference.split.isHidden(by: silent) {
+        continue
+      }
+      open[instance] = nil
+      difference.ended = max(difference.began, read.lowerBound)
+      if difference.isLasting { over.append(difference) }
     }
     ended = (Self.oldestFirst(over) + ended).prefix(Self.maxCount).filter {
       read.lowerBound - ($0.ended ?? 0) < CivilCalendar.day
     }
     for (instance, split) in splits {
+      var difference = Difference(instance: instance, split: split, began: read.upperBound)
       // Another split is the next change under way, such as a deregistration after a registration.
-      var one =
-        open[instance].flatMap { $0.isLasting || $0.split == split ? $0 : nil }
-        ?? Difference(instance: instance, split: split, began: read.upperBound)
-      one.split = split
-      one.isLasting = one.isLasting || max(0, read.lowerBound - one.began) >= lastingMs(split)
-      open[instance] = one
+      if let known = open[instance], known.isLasting || known.split == split { difference = known }
+      difference.split = split
+      if max(0, read.lowerBound - difference.began) >= lastingMs(split) {
+        difference.isLasting = true
+      }
+      open[instance] = difference
     }
   }
 
@@ -115,6 +116,11 @@ package struct ListDifferences: Sendable {
 }
 
 extension ListDifferences.Split {
+  /// The remaining members also agree if those who differ stop answering.
+  fileprivate func isHidden(by silent: Set<String>) -> Bool {
+    affected.contains(where: silent.contains) || others.allSatisfy(silent.contains)
+  }
+
   /// Compares the listing of each member; nil if consumers get the same from all.
   fileprivate init?(_ listings: [Registry.Listing], of members: [Registry.Member]) {
     func isSame(_ a: Registry.Listing, _ b: Registry.Listing) -> Bool {
@@ -127,14 +133,17 @@ extension ListDifferences.Split {
     let listedCount = listings.count { $0.state.isListed == true }
     let isAffected: [Bool]
     if listedCount == listings.count {
-      let counts = listings.map { one in listings.count { isSame(one, $0) } }
-      let usual = listings[counts.firstIndex(of: counts.max() ?? 0) ?? 0]
-      (kind, isAffected) = (.attributes, listings.map { !isSame(usual, $0) })
+      let counts = listings.map { listing in listings.count { isSame(listing, $0) } }
+      let usual = zip(listings, counts).max { $0.1 < $1.1 }?.0 ?? first
+      kind = .attributes
+      isAffected = listings.map { !isSame(usual, $0) }
+    } else if listings.allSatisfy({ $0.state != .gone }) {
+      kind = .offline
+      isAffected = listings.map { $0.state.isListed == true }
     } else {
       let isMajority = 2 * listedCount > listings.count
-      let isOffline = listings.allSatisfy { $0.state != .gone }
-      kind = isOffline ? .offline : isMajority ? .missing : .extra
-      isAffected = listings.map { $0.state.isListed == (isOffline || !isMajority) }
+      kind = isMajority ? .missing : .extra
+      isAffected = listings.map { $0.state.isListed == !isMajority }
     }
     affected = zip(members, isAffected).filter(\.1).map(\.0.address)
     others = zip(members, isAffected).filter { !$0.1 }.map(\.0.address)

@@ -21,7 +21,7 @@ package struct MemberConditions: Sendable {
       case .fault(let fault) where fault.problem.kind == .down: patience.differenceMs
       case .fault: patience.faultMs
       // A silent connection and the differences of a late sync have lasted already.
-      case .malfunction(let one): one.rule == .ownerUnreachable ? patience.faultMs : 0
+      case .malfunction(let found): found.rule == .ownerUnreachable ? patience.faultMs : 0
       case .risk(let risk): risk.variant == .unhealthy ? patience.healthMs : 0
       }
     }
@@ -35,7 +35,7 @@ package struct MemberConditions: Sendable {
         ([fault.problem.kind.rawValue] + fault.details).joined(separator: " ")
       case .fault(let fault): ([fault.problem.kind.rawValue] + fault.members).joined(separator: " ")
       case .risk(let risk): risk.key
-      case .malfunction(let one): one.key
+      case .malfunction(let found): found.key
       }
     }
   }
@@ -46,6 +46,7 @@ package struct MemberConditions: Sendable {
     package var began: Int64?
     package var ended: Int64?
     package var isLasting = true
+    fileprivate var start: Int64 { began ?? 0 }
 
     package init(
       condition: Condition, began: Int64? = nil, ended: Int64? = nil, isLasting: Bool = true
@@ -98,11 +99,11 @@ package struct MemberConditions: Sendable {
     isHidden: (Condition) -> Bool, lastingMs: (Condition) -> Int64
   ) {
     let keys = Set(present.map(\.key))
-    for (key, period) in open
-    where !keys.contains(key) && (isComplete || !period.isLasting || !isHidden(period.condition)) {
+    for (key, period) in open where !keys.contains(key) {
+      if !isComplete, period.isLasting, isHidden(period.condition) { continue }
       open[key] = nil
       var over = period
-      over.ended = max(period.began ?? 0, read.lowerBound)
+      over.ended = max(period.start, read.lowerBound)
       if period.isLasting { ended.append(over) }
     }
     ended.removeAll { read.lowerBound - ($0.ended ?? 0) >= CivilCalendar.day }
@@ -112,8 +113,7 @@ package struct MemberConditions: Sendable {
         open[condition.key]
         ?? Period(condition: condition, began: before ?? read.upperBound, isLasting: before != nil)
       period.condition = condition
-      period.isLasting =
-        period.isLasting || max(0, read.lowerBound - (period.began ?? 0)) >= lastingMs(condition)
+      if max(0, read.lowerBound - period.start) >= lastingMs(condition) { period.isLasting = true }
       open[condition.key] = period
     }
     if isComplete { resumed = [:] }

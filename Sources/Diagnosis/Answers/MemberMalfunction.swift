@@ -21,7 +21,9 @@ package struct MemberMalfunction: Sendable {
   typealias Listing = (instance: ListDifferences.Instance, member: String)
 
   init(_ rule: Rule, on members: [Registry.Member]) {
-    (self.rule, self.members, version) = (rule, members.map(\.address), members.first?.version)
+    self.rule = rule
+    self.members = members.map(\.address)
+    version = members.first?.version
   }
 
   package var verdict: Certainty { .likely }
@@ -30,14 +32,13 @@ package struct MemberMalfunction: Sendable {
 
 extension Registry {
   var malfunctions: [MemberMalfunction] {
-    let absent = members.filter { $0.answersSince == nil }.map(\.address)
-    return [deadConnections].compactMap(\.self)
-      + absent.compactMap { stuckOwner($0) ?? lateSync(without: $0) }
+    [deadConnections].compactMap(\.self)
+      + silentMembers.map(\.address).compactMap { stuckOwner($0) ?? lateSync(without: $0) }
   }
 
   /// The members in 1.x mode whose lists differ from those of a peer that has left it.
   var oldModes: [ClusterMembers.Fault] {
-    let all = answering.filter { $0.version?.hasPrefix("2.") == true && $0.facts.view != nil }
+    let all = answering.filter { $0.isV2 && $0.facts.view != nil }
     let old = all.filter { $0.facts.view?.awaitsUpgrade == true && $0.facts.switches.writesTwice }
     guard old.count < all.count else { return [] }
     return old.map { ClusterMembers.Fault(.oldMode, .proved, members: [$0.address]) }.filter {
@@ -90,11 +91,11 @@ extension Registry {
     var found = MemberMalfunction(.ownerUnreachable, on: observers)
     found.names = first.lists.filter { service, list in
       let tags =
-        first.version?.hasPrefix("1.") == true
-        ? ["\(service.group)@@\(service.name)"] : list.keys.map { "\($0.ip):\($0.port)" }
+        first.isV1 ? ["\(service.group)@@\(service.name)"] : list.keys.map { "\($0.ip):\($0.port)" }
       return tags.contains { Membership.owner(of: $0, among: healthy) == absent }
     }.map(\.key.name)
-    (found.absentMember, found.measured) = (absent, [.services: Int64(found.names.count)])
+    found.absentMember = absent
+    found.measured = [.services: Int64(found.names.count)]
     return found.names.isEmpty ? nil : found
   }
 
@@ -102,11 +103,12 @@ extension Registry {
   private func lateSync(without absent: String) -> MemberMalfunction? {
     let views = clusterMembers
     var found = MemberMalfunction(.syncBehind, on: answering)
-    let count = differences.open.values.count {
-      $0.isLasting && [.extra, .missing].contains($0.split.kind)
-        && !$0.split.affected.contains(absent)
+    let count = differences.lastingSplits.count { split in
+      [.extra, .missing].contains(split.kind) && !split.affected.contains(absent)
     }
-    (found.variant, found.absentMember, found.measured) = (.answers, absent, [.count: Int64(count)])
+    found.variant = .answers
+    found.absentMember = absent
+    found.measured = [.count: Int64(count)]
     guard NacosBug.causes(.syncBehind, .answers, on: found.version.flatMap { ServerVersion($0) }),
       views.states(of: absent).contains(where: { $0.state == .down }),
       views.faults.allSatisfy(\.problem.isRaftOnly),
@@ -123,9 +125,10 @@ extension Facts {
   ) {
     for (instance, member) in malfunction.deadInstances {
       var row = WrongListing(
-        .stale, instance.subject, on: name(member), from: finding.start,
-        to: finding.interval.to ?? finding.start, isOver: finding.healed == true)
-      (row.finding, row.mechanism) = (finding.id, .deadConnection)
+        .stale, instance.subject, on: name(member), from: finding.start, to: finding.end,
+        isOver: finding.healed == true)
+      row.finding = finding.id
+      row.mechanism = .deadConnection
       add(row)
     }
   }

@@ -23,10 +23,8 @@ struct MemberNames {
       match(members) { _, node in node.addresses.isEmpty || members.count == 1 }
     }
     for member in members where names[member.address] == nil {
-      let isTaken =
-        servers.contains { $0.id.unredacted == member.name }
-        || names.values.contains { $0 == member.name }
-      names[member.address] = isTaken ? nil : member.name
+      guard let name = member.name, !names.values.contains(name) else { continue }
+      if !servers.contains(where: { $0.id.unredacted == name }) { names[member.address] = name }
     }
   }
 

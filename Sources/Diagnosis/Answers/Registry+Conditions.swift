@@ -9,10 +9,8 @@ extension Registry {
   package var clusterMembers: ClusterMembers { ClusterMembers(answering.compactMap(\.facts.view)) }
 
   var presentConditions: [MemberConditions.Condition] {
-    (faults + stoppedMembers + [lostMajority, lostInstances].compactMap(\.self)).map(
-      MemberConditions.Condition.fault)
-      + risks.map(MemberConditions.Condition.risk)
-      + malfunctions.map(MemberConditions.Condition.malfunction)
+    let all = faults + stoppedMembers + [lostMajority, lostInstances].compactMap(\.self)
+    return all.map { .fault($0) } + risks.map { .risk($0) } + malfunctions.map { .malfunction($0) }
   }
 
   /// Whether the answers could not show a condition, because members that it needs are silent.
@@ -40,28 +38,28 @@ extension Registry {
   /// Whether the other members miss one that does not answer, or show no member lists.
   ///
   /// A member that its peers still reach is silent only to us.
-  private func isAway(_ member: Member, _ views: ClusterMembers) -> Bool {
+  private func isAway(_ member: Member, in views: ClusterMembers) -> Bool {
+    guard !member.isAnswering else { return false }
     let states = views.states(of: member.address).map(\.state)
-    return member.answersSince == nil
-      && (states.isEmpty || states.contains { $0?.isMissed == true })
+    return states.isEmpty || states.contains { $0?.isMissed == true }
   }
 
   /// The members whose process has ended during this run, and does not answer again yet.
   ///
   /// Answers cannot tell a shutdown from a crash, so each is maintenance while it takes no longer and leaves a majority.
   private var stoppedMembers: [ClusterMembers.Fault] {
-    let (views, hasMajority) = (clusterMembers, 2 * answering.count > members.count)
-    return members.filter { $0.answersSince == nil }.compactMap { member in
+    let views = clusterMembers
+    return silentMembers.compactMap { member in
       var fault = ClusterMembers.Fault(.down, .proved, members: [member.address])
       // Its peers see it back some time before it answers.
       let began = conditions.start(of: .fault(fault))
-      guard
-        began != nil
-          || member.hasAnswered && member.hasRefused && hasMajority && isAway(member, views)
-      else { return nil }
-      let now = span.to ?? 0
+      if began == nil {
+        guard member.hasAnswered, member.hasRefused, hasMajority, isAway(member, in: views)
+        else { return nil }
+      }
+      let awayMs = Facts.Interval(from: began, to: span.end).durationMs
       fault.problem.isOrderly = true
-      fault.problem.isPlanned = hasMajority && now - (began ?? now) <= NodeProblemFinder.plannedMs
+      fault.problem.isPlanned = hasMajority && awayMs <= NodeProblemFinder.plannedMs
       fault.problem.memberCount = members.count
       return fault
     }
@@ -69,10 +67,11 @@ extension Registry {
 
   /// So many members do not answer that Raft has no leader; on 1.x an offline does not need one.
   private var lostMajority: ClusterMembers.Fault? {
-    let (views, listed) = (clusterMembers, members.filter { !$0.facts.isUnlisted })
-    let away = listed.filter { isAway($0, views) }
+    let views = clusterMembers
+    let listed = members.filter { !$0.facts.isUnlisted }
+    let away = listed.filter { isAway($0, in: views) }
     guard listed.count > 2, 2 * away.count >= listed.count, away.count < listed.count,
-      !answering.isEmpty, !members.contains(where: { $0.version?.hasPrefix("1.") == true })
+      !answering.isEmpty, !members.contains(where: \.isV1)
     else { return nil }
     return ClusterMembers.Fault(
       .majorityLost, views.listed.isEmpty ? .likely : .proved, members: away.map(\.address))
@@ -82,15 +81,16 @@ extension Registry {
   private var lostInstances: ClusterMembers.Fault? {
     guard let loss = size.loss else { return nil }
     var fault = ClusterMembers.Fault(.clientsCut, .possible, members: answering.map(\.address))
-    (fault.problem.count, fault.details) = (loss.count, [String(loss.before)])
+    fault.problem.count = loss.count
+    fault.details = [String(loss.before)]
     fault.problem.port = MemberPort.clients.number(of: members.first?.address)
     return fault
   }
 
   private var faults: [ClusterMembers.Fault] {
-    let silent = members.filter { $0.answersSince == nil && !$0.facts.isUnlisted }
+    let areAllUp = silentMembers.allSatisfy(\.facts.isUnlisted)
     // While a member is down, the others hold elections, and their terms differ.
-    var faults = clusterMembers.faults.filter { silent.isEmpty || !$0.problem.isRaftOnly }
+    var faults = clusterMembers.faults.filter { areAllUp || !$0.problem.isRaftOnly }
     faults += oldModes
     let unlisted = members.filter(\.facts.isUnlisted).map(\.address)
     if !unlisted.isEmpty, !faults.contains(where: { $0.problem.kind == .misconfigured }) {
@@ -106,18 +106,16 @@ extension Registry {
 
   /// The member that lacks many instances which all others list.
   private var incomplete: (member: String, count: Int)? {
-    let lacks = differences.open.values.filter {
-      $0.isLasting && $0.split.kind == .missing && $0.split.affected.count == 1
-    }
-    let counts = Dictionary(lacks.map { ($0.split.affected[0], 1) }, uniquingKeysWith: +)
-    guard let worst = counts.max(by: { ($0.value, $0.key) < ($1.value, $1.key) }) else {
+    let lacks = differences.lastingSplits.filter { $0.kind == .missing && $0.affected.count == 1 }
+    let counts = Dictionary(lacks.map { ($0.affected[0], 1) }, uniquingKeysWith: +)
+    guard let (member, count) = counts.max(by: { ($0.value, $0.key) < ($1.value, $1.key) }) else {
       return nil
     }
-    let isMost = worst.value > 2 && 2 * worst.value > instanceCount
+    let isMost = count > 2 && 2 * count > instanceCount
     // A member that also keeps what the others have dropped gets no changes, which is another fault.
-    let all = differences.open.values.count { $0.split.affected == [worst.key] }
-    return (worst.value >= Self.manyInstances || isMost) && 2 * worst.value > all
-      ? (worst.key, worst.value) : nil
+    let all = differences.open.values.count { $0.split.affected == [member] }
+    guard count >= Self.manyInstances || isMost, 2 * count > all else { return nil }
+    return (member, count)
   }
 
   private var risks: [MemberRisk] {
@@ -129,20 +127,17 @@ extension Registry {
       return members.isEmpty ? nil : MemberRisk(variant: variant, members: members, detail: detail)
     }
     let bytes = all.map(\.facts.listBytes).max() ?? 0
+    let isLarge = bytes >= MemberRisk.largeBytes && members.count > 1
     let status = all.compactMap(\.facts.switches.overriddenStatus).first
     let unhealthy = unhealthyServices
+    let examples = unhealthy.count > 3 ? Array(unhealthy.prefix(3)) + ["…"] : unhealthy
     let found = [
-      risk(.size, detail: "\((bytes + 500_000) / 1_000_000) MB") {
-        bytes >= MemberRisk.largeBytes && members.count > 1 && $0.version?.hasPrefix("2.") == true
-      },
+      risk(.size, detail: "\((bytes + 500_000) / 1_000_000) MB") { isLarge && $0.isV2 },
       risk(.pushEnabled) { !$0.facts.switches.pushes },
       risk(.check) { !$0.facts.switches.checksHealth },
       risk(.distro) { !$0.facts.switches.usesDistro },
       risk(.status, detail: status ?? "") { $0.facts.switches.overriddenStatus != nil },
-      risk(
-        .unhealthy,
-        detail: (unhealthy.prefix(3) + (unhealthy.count > 3 ? ["…"] : [])).joined(separator: ", ")
-      ) { _ in !unhealthy.isEmpty },
+      risk(.unhealthy, detail: examples.joined(separator: ", ")) { _ in !unhealthy.isEmpty },
     ]
     return found.compactMap(\.self)
       + MemberRisk.ofVersions(all.map { MemberView(address: $0.address, version: $0.version) })
@@ -151,11 +146,10 @@ extension Registry {
   /// The names of the services that have an unhealthy instance, and a healthy one on no member.
   private var unhealthyServices: [String] {
     let all = answering
-    return (all.first?.lists ?? [:]).compactMap { service, own in
-      let isUnhealthy =
-        own.values.contains { $0.state == .unhealthy }
+    guard let first = all.first else { return [] }
+    return first.lists.filter { service, list in
+      list.values.contains { $0.state == .unhealthy }
         && !all.contains { $0.hasOnlineInstance(of: service) }
-      return isUnhealthy ? service.name : nil
-    }.sorted()
+    }.map(\.key.name).sorted()
   }
 }

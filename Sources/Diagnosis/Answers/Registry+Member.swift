@@ -25,6 +25,12 @@ extension Registry {
       (self.address, self.version) = (address, version)
     }
 
+    package var isAnswering: Bool { answersSince != nil }
+    /// Both are false while the version is unknown.
+    package var isV1: Bool { version?.hasPrefix("1.") == true }
+    package var isV2: Bool { version?.hasPrefix("2.") == true }
+    var mayHaveJustStarted: Bool { wasSilent || facts.view?.hasJustStarted == true }
+
     package func hasOnlineInstance(of service: Service) -> Bool {
       lists[service]?.values.contains { $0.state == .online } == true
     }

@@ -12,7 +12,7 @@ extension Registry {
 
   mutating func markNearlyEmptyMembers(at time: Int64) {
     let most = answering.map(\.lists.count).max() ?? 0
-    for index in members.indices where members[index].answersSince != nil {
+    for index in members.indices where members[index].isAnswering {
       let lacksMost = 2 * members[index].lists.count < most
       if lacksMost, !members[index].lacksMost { members[index].doubtfulSince = time }
       members[index].lacksMost = lacksMost
@@ -30,7 +30,7 @@ extension Registry {
   )? {
     let holders = answering.compactMap { $0.lists[service]?[address] }
       .filter { $0.state != .gone }.map(\.holders)
-    let now = span.to ?? 0
+    let now = span.end
     for ids in holders.compactMap(\.self) where ids.count > 1 {
       // The id of a connection begins with the time at which it was opened.
       let times = ids.compactMap { Int64($0.prefix { $0 != "_" }) }.filter { 0...1 << 43 ~= $0 }
@@ -51,7 +51,7 @@ extension Registry {
 
   /// The address of the member that has just restarted; nil unless the answers single one out.
   package var restartedMember: String? {
-    let recent = possibleStarts.filter { $0.at + Tolerance.deadConnection > span.to ?? 0 }
+    let recent = possibleStarts.filter { $0.at + Tolerance.deadConnection > span.end }
     let addresses = Set(recent.map(\.address))
     return addresses.count == 1 ? addresses.first : nil
   }
@@ -60,7 +60,7 @@ extension Registry {
   ///
   /// An election changes the entries of all members. A start changes one, or leaves clients without a responsible node.
   private var possibleStarts: [(address: String, at: Int64)] {
-    let all = answering.filter { $0.version?.hasPrefix("1.") != true }
+    let all = answering.filter { !$0.isV1 }
     guard all.count > 1 else { return [] }
     let firstChange = all.compactMap(\.facts.changedAt).min()
     let counts = all.compactMap(\.facts.connectionCount)
@@ -72,8 +72,7 @@ extension Registry {
       if let at = member.facts.changedAt, hasOrphans || at - (firstChange ?? at) > Self.togetherMs {
         starts.append((member.address, at))
       }
-      if let at = member.answersSince, member.wasSilent || member.facts.view?.hasJustStarted == true
-      {
+      if let at = member.answersSince, member.mayHaveJustStarted {
         starts.append((member.address, at))
       }
     }

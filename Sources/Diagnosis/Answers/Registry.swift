@@ -75,7 +75,8 @@ package struct Registry: Sendable {
   package mutating func setMembers(_ all: [Member]) {
     members = all.grouped(by: \.address).map { same in
       var member = members.first { $0.address == same[0].address } ?? same[0]
-      (member.version, member.name) = (same[0].version, same.compactMap(\.name).first)
+      member.version = same[0].version
+      member.name = same.compactMap(\.name).first
       member.facts = same[0].facts
       return member
     }.sorted(on: { ($0.address.utf8.count, $0.address) }, by: <)
@@ -90,7 +91,8 @@ package struct Registry: Sendable {
       return Failure(source: source, reason: reason, since: since ?? time)
     }
     for index in members.indices where reasons[members[index].address] != nil {
-      (members[index].answersSince, members[index].wasSilent) = (nil, true)
+      members[index].answersSince = nil
+      members[index].wasSilent = true
       if refusing.contains(members[index].address) { members[index].hasRefused = true }
     }
   }
@@ -103,24 +105,24 @@ package struct Registry: Sendable {
     watched: InputText?
   ) {
     guard let index = members.firstIndex(where: { $0.address == address }) else { return }
-    let hasAnswered = members[index].answersSince != nil
-    members[index].answersSince = members[index].answersSince ?? time
-    (members[index].hasAnswered, members[index].hasRefused) = (true, false)
-    if !hasAnswered, members[index].wasSilent || members[index].facts.view?.hasJustStarted == true {
-      members[index].doubtfulSince = time
+    let wasAnswering = members[index].isAnswering
+    if !wasAnswering {
+      members[index].answersSince = time
+      if members[index].mayHaveJustStarted { members[index].doubtfulSince = time }
     }
+    members[index].hasAnswered = true
+    members[index].hasRefused = false
     for service in services ?? Set(lists.keys).union(members[index].lists.keys) {
       let old = members[index].lists[service] ?? [:]
       var new = lists[service] ?? [:]
       for address in old.keys where new[address] == nil && watched.map(address.matches) == true {
         new[address] = .absent
       }
-      if hasAnswered, namespaces[service.namespace] != nil {
+      if wasAnswering, namespaces[service.namespace] != nil {
         for (address, listing) in new {
           let former = old[address] ?? .absent
-          let isSame =
-            former.state == listing.state
-            || former.state.isListed == false && listing.state.isListed == false
+          let staysUnlisted = former.state.isListed == false && listing.state.isListed == false
+          let isSame = former.state == listing.state || staysUnlisted
           new[address]?.changedAt = isSame ? former.changedAt : time
         }
       }
@@ -154,20 +156,20 @@ package struct Registry: Sendable {
     if services == nil { markNearlyEmptyMembers(at: read.upperBound) }
     let waits = waits(patience)
     // A member that has just started lacks instances until it has loaded its copy.
-    let loading = members.filter {
-      $0.wasSilent && provesAbsence(from: $0) ?? .min > read.lowerBound
+    let loading = members.filter { member in
+      guard member.wasSilent, let loaded = provesAbsence(from: member) else { return false }
+      return loaded > read.lowerBound
     }.map(\.address)
     // The others take some seconds to miss a member, and only then is a lost majority known to be the cause.
-    let mayLackMajority = 2 * answering.count <= members.count
-    differences.update(
-      members, services: services ?? self.services.union(differences.services), during: read
-    ) {
-      mayLackMajority || $0.kind == .missing && $0.affected.contains(where: loading.contains)
-        ? patience.faultMs : waits($0.kind)
+    let mayLackMajority = !hasMajority
+    let compared = services ?? self.services.union(differences.services)
+    differences.update(members, services: compared, during: read) { split in
+      let mayBeLoading = split.kind == .missing && split.affected.contains(where: loading.contains)
+      return mayLackMajority || mayBeLoading ? patience.faultMs : waits(split.kind)
     }
-    if services == nil, !answering.isEmpty {
+    if services == nil, let most = answering.map(\.instanceCount).max() {
       if let (before, since) = conditions.resumedLoss { size.resume(before: before, since: since) }
-      size.record(answering.map(\.instanceCount).max() ?? 0, during: read)
+      size.record(most, during: read)
     }
     updateConditions(during: read) { $0.waitMs(patience) }
   }
@@ -190,14 +192,15 @@ package struct Registry: Sendable {
 
   /// 1.x spreads a change of health only with its checksums, every 5 s (`ServiceReporter`).
   private func waits(_ patience: Patience) -> (ListDifferences.Split.Kind) -> Int64 {
-    let isSlow =
-      patience.differenceMs > 0 && members.contains { $0.version?.hasPrefix("1.") == true }
+    let isSlow = patience.differenceMs > 0 && members.contains(where: \.isV1)
     return { isSlow && $0 == .attributes ? Tolerance(isV1: true).split : patience.differenceMs }
   }
 
   // MARK: queries
 
-  package var answering: [Member] { members.filter { $0.answersSince != nil } }
+  package var answering: [Member] { members.filter(\.isAnswering) }
+  package var silentMembers: [Member] { members.filter { !$0.isAnswering } }
+  var hasMajority: Bool { 2 * members.count(where: \.isAnswering) > members.count }
   /// Whether the members are known and all of them have answered everything.
   package var isComplete: Bool { !members.isEmpty && failures.isEmpty }
   package var services: Set<Service> { Set(members.flatMap(\.lists.keys)) }
@@ -228,15 +231,16 @@ package struct Registry: Sendable {
   /// The services with this name, or with an instance at this IP or ip:port; nil matches any.
   package func services(named name: InputText?, at address: InputText?) -> Set<Service> {
     services.filter { service in
-      name.map(service.subject().names.contains) ?? true
-        && address.map { text in addresses(of: service).contains { $0.matches(text) } } ?? true
+      if let name, !service.subject().names.contains(name) { return false }
+      guard let address else { return true }
+      return addresses(of: service).contains { $0.matches(address) }
     }
   }
 
   /// The instances of a service on the members that answer.
   package func addresses(of service: Service) -> Set<Address> {
     members.reduce(into: []) { found, member in
-      if member.answersSince != nil, let list = member.lists[service] { found.formUnion(list.keys) }
+      if member.isAnswering, let list = member.lists[service] { found.formUnion(list.keys) }
     }
   }
 }

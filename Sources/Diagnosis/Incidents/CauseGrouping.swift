@@ -28,7 +28,7 @@ extension Facts {
       let until = next.isOver ? settlement(of: groups[index].suffix(next.memberCount)) : .max
       // The pause for the next node ends with the last one.
       let earlier = next.isOrderly ? related.filter { $0.until == .max } : related
-      active.removeAll { one in related.contains { $0.index == one.index } }
+      active.removeAll { group in related.contains { $0.index == group.index } }
       active.append((index, earlier.map(\.until).reduce(until, max)))
     }
     return groups.filter { !$0.isEmpty }
@@ -36,10 +36,9 @@ extension Facts {
 
   /// The time until which the consequences of problems that are over, or their continuation, are to be expected.
   func settlement(of problems: [NodeProblem]) -> Int64 {
-    let work = Maintenance(problems, self)
-    let awaitsNext = work?.isRollingRestart == true && work?.isComplete == false
-    return problems.map {
-      $0.end + (awaitsNext ? NodeProblemFinder.rolloutPauseMs : recoveryMs(after: $0))
+    let awaitsNext = Maintenance(problems, self)?.awaitsNextNode == true
+    return problems.map { problem in
+      problem.end + (awaitsNext ? NodeProblemFinder.rolloutPauseMs : recoveryMs(after: problem))
     }.max() ?? .min
   }
 
@@ -54,35 +53,51 @@ extension Facts.NodeProblem {
   fileprivate func continues(_ earlier: Self) -> Bool {
     let sharesNode = nodes.contains(where: earlier.nodes.contains)
     // Maintenance of another node that has ended well is not the beginning of a failure.
-    let followsMaintenance =
-      earlier.isPlanned && earlier.isOver && start > earlier.end + Tolerance.recovery
+    let followsMaintenance = earlier.isPlanned && earlier.hasRecovered(before: start)
     if followsMaintenance, !isOrderly, !isPlanned, !sharesNode { return false }
-    if kind == earlier.kind, earlier.isOver || isOfOneKindOfFault(as: earlier) { return true }
+    if repeats(earlier) { return true }
+    let areBothShown = isShown && earlier.isShown
+    switch (kind, earlier.kind) {
     // It does not end with the restart that set it off, and has its own repair.
-    if kind == .oldMode || earlier.kind == .oldMode { return false }
-    if kind == .majorityLost || earlier.kind == .majorityLost {
-      return (sharesNode || !isShown || !earlier.isShown)
-        && (!earlier.isOver || start <= earlier.end + Tolerance.recovery)
+    case (.oldMode, _), (_, .oldMode): return false
+    case (.majorityLost, _), (_, .majorityLost):
+      return (sharesNode || !areBothShown) && !earlier.hasRecovered(before: start)
+    default: break
     }
     // What begins in the middle of a long problem, or after the recovery from one, is another fault.
-    let isAtEnd =
-      earlier.isOver && earlier.kind != .logHole && abs(start - earlier.end) <= Tolerance.recovery
-    let isAtStart =
-      start - earlier.start <= Facts.onsetMs && (!earlier.isOver || start <= earlier.end)
-    guard isAtStart || isAtEnd else { return false }
-    guard isShown, earlier.isShown else { return sharesNode || !isMinor && !earlier.isMinor }
+    guard earlier.isSettingIn(at: start) || earlier.isEnding(at: start) else { return false }
+    guard areBothShown else { return sharesNode || !isMinor && !earlier.isMinor }
     // The database and the clients lie outside the nodes that lack them.
     return isOutside || earlier.isOutside ? nodes == earlier.nodes : sharesNode
   }
 
   /// Nodes that are down or misconfigured together are one fault, however long the first has been.
-  private func isOfOneKindOfFault(as earlier: Self) -> Bool {
-    kind == .down || kind == .misconfigured || start - earlier.start <= Facts.onsetMs
+  private func repeats(_ earlier: Self) -> Bool {
+    guard kind == earlier.kind else { return false }
+    return switch kind {
+    case .down, .misconfigured: true
+    default: earlier.isOver || earlier.isSettingIn(at: start)
+    }
+  }
+
+  private func isSettingIn(at time: Int64) -> Bool {
+    time - start <= Facts.onsetMs && (!isOver || time <= end)
+  }
+
+  private func isEnding(at time: Int64) -> Bool {
+    isOver && kind != .logHole && abs(time - end) <= Tolerance.recovery
+  }
+
+  private func hasRecovered(before time: Int64) -> Bool {
+    isOver && time > end + Tolerance.recovery
   }
 
   /// True if the cause is known well enough to tell it from another.
   private var isShown: Bool {
-    verdict >= .likely && candidates.isEmpty && kind != .unidentified && kind != .silent
+    switch kind {
+    case .unidentified, .silent: false
+    default: verdict >= .likely && candidates.isEmpty
+    }
   }
 
   private var isOutside: Bool { kind == .database || kind == .clientsCut }

@@ -35,7 +35,7 @@ struct Coincidences<Key: Hashable, Member> {
       {
         pairs.append((earlier.member, entry.member))
       }
-      entry.until = max(entry.until, leader?.until ?? .min)
+      if let leader { entry.until = max(entry.until, leader.until) }
       leaders[entry.key] = entry
     }
     return pairs

@@ -20,8 +20,8 @@ package final class Harm {
     let to: Int64
     let isOver: Bool
     let hasEmptyPart: Bool
-    /// Nil without a roster.
-    let unnamedCount: Int?
+    /// -1 without a roster, so that any row with one ranks higher.
+    let unnamedCount: Int
   }
 
   /// The most instances whose story is told one by one.
@@ -48,7 +48,8 @@ package final class Harm {
       let made = (
         number: instances.count, service: services[instance.serviceOnly] ?? services.count
       )
-      (instances[instance], services[instance.serviceOnly]) = (made, made.service)
+      instances[instance] = made
+      services[instance.serviceOnly] = made.service
       return made
     }
     let entries = rows.indices.map { index in
@@ -57,18 +58,19 @@ package final class Harm {
         return Entry(
           row: index, instance: instance, service: service, node: nodes[row.node] ?? 0,
           kind: row.kind, mechanism: row.mechanism, from: row.from, to: row.to, isOver: row.isOver,
-          hasEmptyPart: row.whileEmpty != nil, unnamedCount: row.roster?.unnamedCount)
+          hasEmptyPart: row.whileEmpty != nil, unnamedCount: row.roster?.unnamedCount ?? -1)
       }
     }
-    self.init(entries, of: rows, nodeNames)
+    self.init(entries, of: rows, nodeNames: nodeNames)
   }
 
-  private init(_ entries: [Entry], of source: [Facts.WrongListing], _ nodeNames: [InputText]) {
-    (self.source, self.nodeNames) = (source, nodeNames)
+  private init(_ entries: [Entry], of source: [Facts.WrongListing], nodeNames: [InputText]) {
+    self.source = source
+    self.nodeNames = nodeNames
     self.entries = entries.sorted { $0.from < $1.from }
   }
 
-  private func part(_ entries: [Entry]) -> Harm { Harm(entries, of: source, nodeNames) }
+  private func part(_ entries: [Entry]) -> Harm { Harm(entries, of: source, nodeNames: nodeNames) }
 
   /// The certain rows, in order of start time.
   package var rows: [Facts.WrongListing] { entries.map { source[$0.row] } }
@@ -122,7 +124,8 @@ package final class Harm {
   package private(set) lazy var emptiness: Harm = {
     let parts = entries.filter { $0.hasEmptyPart }.compactMap { source[$0.row].whileEmpty }.map {
       var part = $0
-      (part.subject, part.operations) = (part.subject.serviceOnly, [])
+      part.subject = part.subject.serviceOnly
+      part.operations = []
       return part
     }
     let merged = parts.grouped(by: \.subject).flatMap { $0.grouped(by: \.node) }.flatMap(
@@ -156,11 +159,10 @@ package final class Harm {
   package private(set) lazy var population: Int? = {
     var total = 0
     for own in entries.grouped(by: { $0.service }) {
-      guard let fullest = own.max(by: { $0.unnamedCount ?? -1 < $1.unnamedCount ?? -1 }),
-        let roster = source[fullest.row].roster, let from = own.interval.from,
-        let to = own.interval.to
+      guard let fullest = own.max(by: { $0.unnamedCount < $1.unnamedCount }),
+        let roster = source[fullest.row].roster
       else { return nil }
-      let count = roster.count(from: Instant(from), to: Instant(to))
+      let count = roster.count(from: Instant(own.interval.start), to: Instant(own.interval.end))
       guard count >= Set(own.lazy.map { $0.instance }).count else { return nil }
       total += count
     }

@@ -37,15 +37,15 @@ package struct HostDeparture {
   )] {
     guard !all.isEmpty else { return [] }
     let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
-    let (findings, issues) = (facts.findings, facts.unresolvedIssues)
+    let findings = facts.findings
+    let issues = facts.unresolvedIssues
     let issuesByService = Dictionary(grouping: issues.indices) { issues[$0].subject }
-    let candidates = findings.borrowed.indices {
-      $0.severity >= .notice
-        && ($0.isEmptyService || $0.isHostLoss || $0.calls != nil || $0.matches(.instanceExpired))
+    let candidates = findings.borrowed.indices { finding in
+      guard finding.severity >= .notice else { return false }
+      return finding.isOutage || finding.matches(anyOf: .hostGone, .instanceExpired)
     }
     let byTime = IntervalIndex(candidates) { index in
-      let one = findings[index]
-      return one.isEmptyService ? .init(from: one.start, to: one.start) : one.interval
+      findings[index].isEmptyService ? .init(at: findings[index].start) : findings[index].interval
     }
     return all.compactMap { departure in
       let moment = Facts.Interval(from: departure.at, to: departure.instances.last?.leftAt)
@@ -55,19 +55,19 @@ package struct HostDeparture {
       }
       guard !open.isEmpty || latest[departure.host] == departure.at else { return nil }
       let related = byTime.values(at: departure.at, within: 2 * windowMs).filter { index in
-        let one = findings[index]
-        let isOfService = services.contains(one.subject.serviceOnly)
-        if one.isEmptyService { return isOfService && moment.isNear(one.start, within: windowMs) }
-        let isOfHost =
-          one.isHostLoss
-          ? one.measured[.count] == Int64(departure.instances.count)
-          : isOfService && one.subject.ip == departure.host
-        return isOfHost && one.interval.isNear(departure.at, within: windowMs)
+        let finding = findings[index]
+        let isOfService = services.contains(finding.subject.serviceOnly)
+        if finding.isEmptyService {
+          return isOfService && moment.isNear(finding.start, within: windowMs)
+        }
+        guard finding.interval.isNear(departure.at, within: windowMs) else { return false }
+        if finding.isHostLoss {
+          return finding.measured[.count] == Int64(departure.instances.count)
+        }
+        return isOfService && finding.subject.ip == departure.host
       }
       // Failed calls alone have a better explanation of their own.
-      guard !open.isEmpty || related.contains(where: { findings[$0].calls == nil }) else {
-        return nil
-      }
+      if open.isEmpty, related.allSatisfy({ findings[$0].isAboutCalls }) { return nil }
       return (departure, open.map { .issue($0) } + related.map { .finding($0) })
     }
   }
@@ -85,24 +85,23 @@ package struct HostDeparture {
     return simultaneous(byNode.flatMap(\.self)).compactMap { copies in
       var first = copies[0]
       first.returnedAt = copies.compactMap(\.returnedAt).min()
-      let (from, to) = (first.leftAt, first.leftAt + windowMs)
-      let wasRequested = timeline.removalPeriods.contains {
-        $0.from ?? .min <= to && $0.to ?? .max >= from
-      }
-      let stayed = timeline.nodes.contains { node in
-        node.periods.contains { $0.state == .shown && $0.from ?? .min < from && $0.to ?? .max > to }
+      let window = Facts.Interval(from: first.leftAt, to: first.leftAt + windowMs)
+      let wasRequested = timeline.removalPeriods.contains(where: window.overlaps)
+      let stayed = timeline.nodes.lazy.flatMap(\.periods).contains { period in
+        guard period.state == .shown else { return false }
+        return window.begins(after: period.interval.lowerBound)
+          && window.ends(before: period.interval.upperBound)
       }
       return wasRequested || stayed ? nil : first
     }
   }
 
   private static func simultaneous(_ all: [Instance]) -> [[Instance]] {
-    all.sorted { $0.leftAt < $1.leftAt }.reduce(into: []) { groups, one in
-      if let start = groups.last?.first?.leftAt, one.leftAt - start <= windowMs {
-        groups[groups.count - 1].append(one)
-      } else {
-        groups.append([one])
+    all.sorted { $0.leftAt < $1.leftAt }.reduce(into: []) { groups, instance in
+      guard let start = groups.last?.first?.leftAt, instance.leftAt - start <= windowMs else {
+        return groups.append([instance])
       }
+      groups[groups.count - 1].append(instance)
     }
   }
 }

@@ -37,26 +37,28 @@ extension Incident {
   }
 
   /// The instances that a node certainly listed wrongly, the longest first.
-  package var hurtInstances: [Facts.Subject] {
-    harm.instances.map { $0[0].subject }
-  }
+  package var hurtInstances: [Facts.Subject] { harm.instances.map { $0[0].subject } }
 
   /// The finding on failed calls that the summary describes, or else the one with the most calls.
   package var mainCalls: Facts.Finding? {
-    if kind == .failedCalls { return mainFinding }
-    return findings.borrowed.filter { $0.calls != nil }.max {
-      $0.calls?.count ?? 0 < $1.calls?.count ?? 0
-    }
+    kind == .failedCalls ? mainFinding : callFindings.withMostCalls
   }
+
+  var callFindings: [Facts.Finding] { findings.borrowed.filter { $0.isAboutCalls } }
+  var hasCertainTask: Bool { tasks.contains(where: \.isCertain) }
+
+  /// The severity of its worst finding, before the harm corrects it.
+  var findingSeverity: Severity { findings.first?.severity ?? .notice }
 
   /// The findings on empty services, except where a request removed a single instance and nothing came of it.
   package var emptyServices: [Facts.Finding] {
+    let all = faults(.serviceEmpty)
+    if kind == .emptyService { return all }
     let missed = Set(
       unresolvedIssues.filter { $0.operation == nil }.map(\.subject.service)
         + findings.map(\.calls?.service))
-    return faults(.serviceEmpty).filter {
-      kind == .emptyService || $0.nodes.operated == nil || $0.severity >= .warning
-        || missed.contains($0.subject.service)
+    return all.filter {
+      $0.nodes.operated == nil || $0.severity >= .warning || missed.contains($0.subject.service)
     }
   }
 
@@ -82,13 +84,14 @@ extension Incident {
 
   /// Whether a node fell behind, and no node problem explains that.
   package var isLag: Bool {
-    nodeProblems.isEmpty
-      && (operations.first?.hasLag == true || findings.first?.isStaleListing == true)
+    guard nodeProblems.isEmpty else { return false }
+    return operations.first?.hasLag == true || findings.first?.isStaleListing == true
   }
 
   /// When the fault began; a request that it spoiled can be older.
   package var start: Int64? {
-    nodeProblems.first?.interval.from.map { min($0, harm.first?.from ?? $0) } ?? interval.from
+    guard let began = nodeProblems.first?.interval.from else { return interval.from }
+    return min(began, harm.first?.from ?? began)
   }
 
   /// The number of services that a node listed without any instance, although that was not wanted.
@@ -99,21 +102,21 @@ extension Incident {
 
   /// Whether the fault and its wrong listings have ended, and only something to check keeps the incident open.
   package var awaitsCheck: Bool {
-    !isOver && !harm.isEmpty && wrongListings.allSatisfy(\.isOver)
-      && nodeProblems.allSatisfy(\.isOver) && !tasks.contains(where: \.isCertain)
+    guard !isOver, !harm.isEmpty, !hasCertainTask else { return false }
+    return wrongListings.allSatisfy(\.isOver) && nodeProblems.allSatisfy(\.isOver)
   }
 
   /// Whether a list is still wrong, an instance still dropped, a service still empty, or calls still fail.
   var hurtsNow: Bool {
-    !isOver
-      && (!harm.isOver || !drops.ongoing.isEmpty || unresolvedIssues.contains(where: \.isCertain)
-        || findings.borrowed.contains { $0.calls != nil && $0.isOngoing })
+    guard !isOver else { return false }
+    let isListWrong = !harm.isOver || unresolvedIssues.contains(where: \.isCertain)
+    return isListWrong || !drops.ongoing.isEmpty || callFindings.contains(where: \.isOngoing)
   }
 
   /// Whether its fault or one of its wrong listings lasted at this time.
   func wasRunning(at time: Int64) -> Bool {
-    [nodeProblems.interval, harm.interval].contains {
-      $0.from ?? .max <= time && time <= $0.to ?? .min
+    [nodeProblems.interval, harm.interval].contains { period in
+      if let from = period.from, let to = period.to { from <= time && time <= to } else { false }
     }
   }
 
@@ -125,7 +128,11 @@ extension Incident {
 
   /// Whether the period shares some time with the incident.
   package func overlaps(from: Int64?, to: Int64?) -> Bool {
-    to ?? .max >= interval.from ?? .min && (!isOver || from ?? .min <= interval.to ?? .max)
+    let lifetime = Facts.Interval(from: interval.from, to: isOver ? interval.to : nil)
+    return lifetime.overlaps(Facts.Interval(from: from, to: to))
   }
+}
 
+extension [Facts.Finding] {
+  var withMostCalls: Element? { self.max { $0.calls?.count ?? 0 < $1.calls?.count ?? 0 } }
 }

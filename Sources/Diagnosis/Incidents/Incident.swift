@@ -57,16 +57,16 @@ package struct Incident {
     tasks.filter { task in
       switch task.source {
       case .open(let issue): !issue.isUnnamed
-      case .finding(let one):
-        kind != .nodeProblem || !one.isUnsettledError && (!one.isRaftSymptom || task.isCertain)
-      case .nodeProblem: true
+      case .finding(let finding) where kind == .nodeProblem:
+        !finding.isUnsettledError && (!finding.isRaftSymptom || task.isCertain)
+      case .finding, .nodeProblem: true
       }
     }
   }
 
   /// The findings that instances or their consumers suffered from.
   var harmfulFindings: [Facts.Finding] {
-    findings.borrowed.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.calls != nil) }
+    findings.borrowed.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.isAboutCalls) }
   }
 
   /// The IP of the host that left, for `Kind.hostLeft`.
@@ -76,14 +76,14 @@ package struct Incident {
   package var mainProblem: Facts.NodeProblem? {
     guard nodeProblems.count > 1 else { return nodeProblems.first }
     let isCritical = nodeProblems.borrowed.contains { $0.minSeverity == .critical }
-    let weights = nodeProblems.borrowed.map { one -> (Int, Int, Int, Int, Int, Int64) in
-      (
-        isCritical && one.hasReason(among: findings) ? 1 : 0,
-        one.minSeverity == .critical ? 1 : 0, one.isPlanned ? 0 : 1, one.isOver ? 0 : 1,
-        one.minSeverity.rank, (one.interval.to ?? 0) - (one.interval.from ?? 0)
-      )
+    func weight(_ problem: Facts.NodeProblem) -> (Severity, Int64) {
+      (problem.minSeverity, problem.interval.end - problem.interval.start)
     }
-    return weights.indices.max { weights[$0] < weights[$1] }.map { nodeProblems[$0] }
+    return nodeProblems.preferring { isCritical && $0.hasReason(among: findings) }
+      .preferring { $0.minSeverity == .critical }
+      .preferring { !$0.isPlanned }
+      .preferring { !$0.isOver }
+      .max { weight($0) < weight($1) }
   }
 
   /// The finding that best says what went wrong.
@@ -92,27 +92,28 @@ package struct Incident {
     switch kind {
     case .operation:
       let instance = operations.first?.subject
-      return findings.borrowed.first {
-        $0.isAboutOperation && $0.subject.service == instance?.service
-          && $0.subject.ip == instance?.ip
-          && ($0.subject.port == nil || $0.subject.port == instance?.port)
-          && ($0.severity >= .warning || !$0.matches(.offlineInherited))
+      return findings.borrowed.first { finding in
+        let subject = finding.subject
+        guard finding.isAboutOperation, subject.service == instance?.service,
+          subject.ip == instance?.ip
+        else { return false }
+        if let port = subject.port, port != instance?.port { return false }
+        return finding.severity >= .warning || !finding.matches(.offlineInherited)
       }
     case .failedCalls:
       // Every outage ends with a stale cache, so any other cause says more.
-      func weight(_ one: Facts.Finding) -> (Int, Int, Int) {
-        let hasCause = one.calls?.causes.contains { $0 != .balancerCache } == true
-        return (one.isOngoing ? 1 : 0, hasCause ? 1 : 0, one.calls?.count ?? 0)
-      }
-      return findings.borrowed.filter { $0.calls != nil }.max { weight($0) < weight($1) }
+      return callFindings.preferring { $0.isOngoing }
+        .preferring { $0.calls?.causes.contains { $0 != .balancerCache } == true }.withMostCalls
     case .emptyService: return findings.borrowed.first { $0.isEmptyService }
     case .nodeProblem, .hostLeft: return findings.first
     case .loggedError, .other:
       if let malfunction { return malfunction }
       // Errors that accompany another fault are its symptoms.
-      func canLead(_ one: Facts.Finding) -> Bool { kind == .loggedError || !one.isLoggedError }
-      if case .finding(let open)? = tasks.first?.source, canLead(open) { return open }
-      return widest(of: findings.borrowed.filter(canLead))
+      func isSymptom(_ finding: Facts.Finding) -> Bool {
+        kind != .loggedError && finding.isLoggedError
+      }
+      if case .finding(let open)? = tasks.first?.source, !isSymptom(open) { return open }
+      return widest(of: findings.borrowed.filter { !isSymptom($0) })
     }
   }
 
@@ -132,4 +133,12 @@ package struct StandingRisks {
   package var tasks: [Diagnosis.Task] = []
   /// Worst first, including the findings of `tasks`.
   package var findings: [Facts.Finding] = []
+}
+
+extension Array {
+  /// The elements that meet the condition, or all if none does.
+  fileprivate func preferring(_ isPreferred: (Element) -> Bool) -> Self {
+    let preferred = filter(isPreferred)
+    return preferred.isEmpty ? self : preferred
+  }
 }

@@ -15,7 +15,8 @@ struct IncidentBuilder {
   static let unfoldingMs = OwnDuration.seconds(15)
 
   init(_ facts: Facts, tasks: [Diagnosis.Task]) {
-    (self.facts, self.tasks) = (facts, tasks)
+    self.facts = facts
+    self.tasks = tasks
     taskOrder = Dictionary(grouping: tasks.indices) { tasks[$0].id }
   }
 
@@ -54,7 +55,8 @@ struct IncidentBuilder {
   func completed(_ parts: Incident) -> Incident {
     var made = parts
     made.findings = made.findings.worstFirst
-    (made.harm, made.drops) = (Harm(made.wrongListings), Drops(made.findings))
+    made.harm = Harm(made.wrongListings)
+    made.drops = Drops(made.findings)
     made.operations = mainFirst(operationsOf: made)
     made.kind = kind(of: made)
     let subjects = [
@@ -64,9 +66,8 @@ struct IncidentBuilder {
       made.operations.borrowed.map { $0.subject }, made.wrongListings.borrowed.map { $0.subject },
     ]
     var seen: Set<Facts.Subject> = []
-    made.subjects = subjects.joined().filter {
-      ($0.service != nil || $0.ip != nil) && seen.insert($0.instanceOnly).inserted
-    }.map(\.short)
+    made.subjects = subjects.joined().filter { $0.isNamed && seen.insert($0.instanceOnly).inserted }
+      .map(\.short)
     made.tasks = taskIndices(of: made).map { tasks[$0] }
     made.isOver = made.nodeProblems.allSatisfy(\.isOver) && made.openTasks.isEmpty
     made.interval = interval(of: made)
@@ -84,8 +85,7 @@ struct IncidentBuilder {
   /// The time until which further consequences are to be expected, so that the end is not announced before it.
   func settlement(of incident: Incident) -> Int64 {
     let settled = facts.settlement(of: incident.nodeProblems)
-    let starts = incident.harmfulFindings.filter { $0.calls == nil && !$0.isEmptyService }.map(
-      \.start)
+    let starts = incident.harmfulFindings.filter { !$0.isOutage }.map(\.start)
     guard let first = starts.min(), let last = starts.max(),
       last > (incident.nodeProblems.interval.to ?? first) + Self.unfoldingMs
     else { return settled }
@@ -94,31 +94,27 @@ struct IncidentBuilder {
 
   /// The worst of its parts, as corrected by the harm.
   private func severity(of incident: Incident) -> Severity {
-    if !incident.harm.emptiedServices.isEmpty {
-      return .critical
-    }
+    if !incident.harm.emptiedServices.isEmpty { return .critical }
     let ofTasks = incident.tasks.filter(\.isCertain).map { $0.severity(among: incident.findings) }
     let ofLags = incident.unresolvedIssues.filter(\.isLag).map(\.severity)
     let all = incident.nodeProblems.map(\.minSeverity) + ofTasks + ofLags
-    let worst = all.reduce(incident.findings.first?.severity ?? .notice, max)
+    let worst = all.reduce(incident.findingSeverity, max)
     return worst == .critical && hasPassedWithoutHarm(incident) ? .warning : worst
   }
 
   /// True for a fault of the cluster that is over, and after which Nacos repaired every list in its usual time.
   private func hasPassedWithoutHarm(_ incident: Incident) -> Bool {
+    guard incident.kind == .nodeProblem, incident.isOver, showsAllLists,
+      incident.nodeProblems.allSatisfy(\.isMeasuredByLists),
+      !incident.harmfulFindings.contains(where: { $0.severity == .critical || $0.isOutage })
+    else { return false }
+    return incident.wrongListings.byInstance.allSatisfy { $0.longestMs <= Tolerance().split }
+  }
+
+  /// True if the logs show the lists of several nodes, and of each that wrote any.
+  private var showsAllLists: Bool {
     let writers = facts.scope.writers
-    // These hurt the configuration and the node's own data, which no list shows.
-    let isMeasured = incident.nodeProblems.allSatisfy {
-      $0.kind != .database && $0.kind != .diskFull && $0.pod == nil && !$0.isFromAnswers
-    }
-    var isBrief: Bool {
-      incident.wrongListings.byInstance.first?.longestMs ?? 0 <= Tolerance().split
-    }
-    return incident.kind == .nodeProblem && incident.isOver && isMeasured
-      && !incident.harmfulFindings.contains {
-        $0.severity == .critical || $0.calls != nil || $0.isEmptyService
-      } && writers.count > 1
-      && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) } && isBrief
+    return writers.count > 1 && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) }
   }
 
   /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.
@@ -126,25 +122,27 @@ struct IncidentBuilder {
     guard incident.operations.count > 1 else { return incident.operations }
     let open = Set(incident.unresolvedIssues.filter { !$0.isUnnamed }.map(\.operation))
     var severities: [String: Int] = [:]
-    incident.findings.borrowed.visit { one in
-      for id in one.evidence where severities[id] == nil { severities[id] = one.severity.rank }
+    incident.findings.borrowed.visit { finding in
+      for id in finding.evidence where severities[id] == nil {
+        severities[id] = finding.severity.rank
+      }
     }
     // Failed calls open the summary, so it should go on with an instance of the same service.
     let called = Set(incident.findings.borrowed.map { $0.calls?.service }.compactMap(\.self))
     let contradicted = Dictionary(
       grouping: incident.wrongListings.borrowed.filter { $0.isCertain && !$0.operations.isEmpty }
     ) { $0.operations[0] }
-    func weight(_ one: Facts.Operation) -> (Int, Int, Int, Int, Int64, Int) {
-      let lags = one.effects.compactMap(\.lag)
-      let certain = lags.filter {
-        $0.isCertain && (incident.harm.isEmpty || contradicted[one.id] != nil)
-      }
-      let wasCalled = !certain.isEmpty && one.subject.service.map(called.contains) == true
+    func weight(_ operation: Facts.Operation) -> (Int, Int, Int, Int, Int64, Int) {
+      let lags = operation.effects.compactMap(\.lag)
+      let isConfirmed = incident.harm.isEmpty || contradicted[operation.id] != nil
+      let certain = isConfirmed ? lags.filter(\.isCertain) : []
+      let wasCalled = !certain.isEmpty && operation.subject.service.map(called.contains) == true
+      let isLateOffline = operation.hasLag && operation.isOffline
       return (
         certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
-        open.contains(one.id) ? 1 : 0, wasCalled ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
-        contradicted[one.id]?.longestMs ?? lags.map(\.milliseconds).max() ?? 0,
-        one.evidence.compactMap { severities[$0] }.max() ?? 0
+        open.contains(operation.id) ? 1 : 0, wasCalled ? 1 : 0, isLateOffline ? 1 : 0,
+        contradicted[operation.id]?.longestMs ?? lags.map(\.milliseconds).max() ?? 0,
+        operation.evidence.compactMap { severities[$0] }.max() ?? 0
       )
     }
     return incident.operations.sorted(on: weight, by: >)
@@ -160,7 +158,7 @@ struct IncidentBuilder {
       || incident.unresolvedIssues.contains { $0.operation != nil }
       || faults.contains(where: \.isAboutOperation)
     if hasFailed, !incident.operations.isEmpty { return .operation }
-    if incident.findings.borrowed.contains(where: { $0.calls != nil }) { return .failedCalls }
+    if !incident.callFindings.isEmpty { return .failedCalls }
     let isEmpty =
       incident.unresolvedIssues.contains { $0.kind == .empty }
       || incident.findings.borrowed.contains { $0.isEmptyService }
@@ -172,21 +170,31 @@ struct IncidentBuilder {
 
   private func interval(of incident: Incident) -> Facts.Interval {
     var all = incident.nodeProblems.map(\.interval)
-    all += (incident.departure?.instances ?? []).map {
-      Facts.Interval(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt)
+    if let departure = incident.departure {
+      all += departure.instances.map { .init(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt) }
     }
-    all += incident.unresolvedIssues.map { Facts.Interval(from: $0.since, to: $0.since) }
-    all += incident.operations.map { Facts.Interval(from: $0.began, to: $0.began) }
+    all += incident.unresolvedIssues.map { .init(at: $0.since) }
+    all += incident.operations.map { .init(at: $0.began) }
     if !incident.wrongListings.isEmpty { all.append(incident.wrongListings.interval) }
     // A consequence that never heals, such as repeated elections, lasts as long as the logs.
-    all += incident.findings.borrowed.filter {
-      $0.severity >= .warning && (incident.nodeProblems.isEmpty || $0.healed != false)
+    all += incident.findings.borrowed.filter { finding in
+      finding.severity >= .warning && (incident.nodeProblems.isEmpty || finding.healed != false)
     }.map(\.interval)
-    var interval = Facts.Interval(
-      around: all.isEmpty ? incident.findings.map(\.interval) : all)
+    if all.isEmpty { all = incident.findings.map(\.interval) }
+    var interval = Facts.Interval(around: all)
     if !incident.isOver, incident.kind != .loggedError {
       interval.to = facts.scope.shutdown ?? facts.scope.span.to ?? interval.to
     }
     return interval
+  }
+}
+
+extension Facts.NodeProblem {
+  /// False if the lists in the logs cannot show its harm, such as that to the configuration or the node's own data.
+  fileprivate var isMeasuredByLists: Bool {
+    switch kind {
+    case .database, .diskFull: false
+    default: pod == nil && !isFromAnswers
+    }
   }
 }

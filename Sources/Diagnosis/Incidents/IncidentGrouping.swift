@@ -72,8 +72,8 @@ package struct IncidentGrouping {
         !$0.isOver || !scope.knownIDs.contains($0.cause ?? "")
       }
     }
-    return hasProblem || hasLag || !incident.wrongListings.isEmpty || incident.departure != nil
-      || !incident.tasks.isEmpty
+    let hasHurt = !incident.wrongListings.isEmpty || incident.departure != nil
+    return hasProblem || hasLag || hasHurt || !incident.tasks.isEmpty
       || incident.findings.borrowed.contains { $0.severity >= .warning || $0.isHostLoss }
   }
 
@@ -84,7 +84,7 @@ package struct IncidentGrouping {
       let count = alike.reduce(0) { $0 + $1.nodeProblems.count }
       if alike.count > Self.manyOutages, count >= Self.manyProblems { return [alike] }
       guard alike[0].mainProblem?.isRestart == true else { return separate }
-      return alike.runs(within: NodeProblemFinder.rolloutPauseMs) { $0.interval.from ?? 0 }
+      return alike.runs(within: NodeProblemFinder.rolloutPauseMs) { $0.interval.start }
     }
     // Failed calls stay with the fault that caused them, unless it keeps recurring.
     if alike.contains(where: { $0.mainCalls != nil }) {
@@ -104,8 +104,8 @@ package struct IncidentGrouping {
       let key: String = "problem \(kind) \(main.isOver) \(main.isOrderly) \(main.hasLeft)"
       return InputText(key)
     case .failedCalls:
-      return
-        "calls \(incident.mainFinding?.kind ?? "") \(incident.mainFinding?.calls?.service ?? "")"
+      let main = incident.mainFinding
+      return "calls \(main?.kind ?? "") \(main?.calls?.service ?? "")"
     case .emptyService: return "empty \(incident.unresolvedIssues.first?.reason.rawValue ?? "")"
     case .operation, .loggedError, .other:
       let lagging = incident.operations.first?.effects.filter { $0.lag != nil }.map(\.node) ?? []
@@ -122,56 +122,62 @@ package struct IncidentGrouping {
   }
 
   private func urgency(of incident: Incident) -> Urgency {
-    let severity = incident.findings.first?.severity ?? .notice
-    let end = incident.interval.to ?? 0
-    let isRecent = (scope.span.to ?? end) - end < CivilCalendar.day
-    let isFault =
-      severity >= .warning || !incident.subjects.isEmpty
-      || incident.nodeProblems.contains { !$0.isRestart }
-    let hasTask = incident.tasks.contains(where: \.isCertain)
-    // A limitation of the version lasts for ever, and counts only by its harm.
-    let isRisk = incident.kind == .other && incident.findings.first?.isStandingRisk == true
-    if incident.hurtsNow, hasTask { return .hurtsNow }
-    if hasTask, !incident.isOver, !isRisk, incident.kind != .loggedError || severity == .critical {
-      return .faultNow
-    }
-    if incident.severity >= .warning, scope.until.map(incident.wasRunning) == true {
+    let hasTask = incident.hasCertainTask
+    if hasTask, incident.hurtsNow { return .hurtsNow }
+    if hasTask, incident.isActiveFault { return .faultNow }
+    if let until = scope.until, incident.severity >= .warning, incident.wasRunning(at: until) {
       return .ranAtUntil
     }
-    if incident.findings.callCount > 0 || !incident.harm.isEmpty
-      || isRecent && incident.emptiedCount > 0
-    {
-      return .hasHurt
-    }
+    if incident.findings.callCount > 0 || !incident.harm.isEmpty { return .hasHurt }
+    let isRecent = scope.span.to.map { $0 - incident.interval.end < CivilCalendar.day } ?? true
+    if isRecent, incident.emptiedCount > 0 { return .hasHurt }
     if hasTask { return .task }
-    guard !builder.taskIndices(of: incident).isEmpty else {
-      return isFault && isRecent ? .recentFault : .other
-    }
-    if scope.isApplicationHistory || !incident.isOver && severity >= .warning {
-      return .thingToCheck
-    }
-    return isFault && isRecent ? .recentFault : .oldThingToCheck
+    let hasCheck = !builder.taskIndices(of: incident).isEmpty
+    let isOpenFault = !incident.isOver && incident.findingSeverity >= .warning
+    if hasCheck, scope.isApplicationHistory || isOpenFault { return .thingToCheck }
+    if isRecent, incident.isFault { return .recentFault }
+    return hasCheck ? .oldThingToCheck : .other
   }
 
   /// The sort key: the class, and within it failed calls, emptied services, and wrong listings by number and length.
   private func rank(_ incident: Incident) -> (Urgency, Int, Int, Int, Int64, Int64) {
-    let (urgency, end) = (urgency(of: incident), incident.interval.to ?? 0)
+    let urgency = urgency(of: incident)
+    let end = incident.interval.end
     let task = Int64(builder.taskIndices(of: incident).first ?? 0)
     switch urgency {
     case .hurtsNow, .faultNow, .ranAtUntil, .hasHurt:
       return (
         urgency, incident.isMalfunctioning ? 0 : incident.hurtsNow ? 1 : 2,
-        -incident.findings.callCount, -incident.emptiedCount,
-        -incident.harm.weightMs,
+        -incident.findings.callCount, -incident.emptiedCount, -incident.harm.weightMs,
         urgency == .hasHurt ? -end : task
       )
     case .task, .thingToCheck, .oldThingToCheck: return (urgency, 0, 0, 0, 0, task)
     case .recentFault, .other:
-      let isAboutNacos = incident.kind != .loggedError || incident.findings[0].isAboutNacos
-      let reach =
-        incident.operations.contains(where: \.hasLag)
-        ? 3 : !incident.subjects.isEmpty ? 2 : isAboutNacos ? 1 : 0
-      return (urgency, -reach, -(incident.findings.first?.severity ?? .notice).rank, 0, 0, -end)
+      return (urgency, -incident.reach, -incident.findingSeverity.rank, 0, 0, -end)
     }
+  }
+}
+
+extension Incident {
+  /// False for orderly restarts and remarks that concern no instance.
+  fileprivate var isFault: Bool {
+    findingSeverity >= .warning || !subjects.isEmpty || !nodeProblems.allSatisfy(\.isRestart)
+  }
+
+  fileprivate var isActiveFault: Bool {
+    guard !isOver else { return false }
+    return switch kind {
+    case .loggedError: findingSeverity == .critical
+    // A limitation of the version lasts for ever, and counts only by its harm.
+    case .other: findings.first?.isStandingRisk != true
+    default: true
+    }
+  }
+
+  /// How close it came to the lists, from an error outside Nacos to a change that a node missed.
+  fileprivate var reach: Int {
+    if operations.contains(where: \.hasLag) { return 3 }
+    if !subjects.isEmpty { return 2 }
+    return kind != .loggedError || findings[0].isAboutNacos ? 1 : 0
   }
 }

@@ -32,6 +32,7 @@ struct IncidentLinks {
   private var parents: [Member: Member] = [:]
   /// The kind of mistake that explains a set without any fault of the cluster, by its root.
   private var ownCauses: [Member: String] = [:]
+  private var causesByID: [String?: Member] = [:]
   /// The node problems, by the time in which they can have effects.
   private let blockers: IntervalIndex<Blocker>
 
@@ -43,12 +44,14 @@ struct IncidentLinks {
     let all = problemGroups.enumerated().flatMap { group, problems in
       problems.map { Blocker($0, $0.blockage, group) }
     }
-    blockers = IntervalIndex(all) { one in
-      one.blockage.window(for: NodeChannel.allCases).map {
-        Facts.Interval($0.lowerBound, $0.upperBound)
-      } ?? one.problem.interval
+    blockers = IntervalIndex(all) { blocker in
+      guard let window = blocker.blockage.window(for: NodeChannel.allCases) else {
+        return blocker.problem.interval
+      }
+      return Facts.Interval(window.lowerBound, window.upperBound)
     }
     troubles = Trouble.all(in: facts)
+    for blocker in all { causesByID[blocker.problem.id] = .problems(blocker.group) }
     for trouble in troubles { ownCauses[trouble.member] = trouble.ownCause }
     linkReferences()
     linkWrongListings()
@@ -65,7 +68,8 @@ struct IncidentLinks {
   /// The sets of related members; an operation that went well and is related to nothing is left out.
   mutating func sets() -> [[Member]] {
     var all = problemGroups.indices.map(Member.problems) + departures.indices.map(Member.departure)
-    var (findings, operations): (Set<Int>, Set<Int>) = ([], [])
+    var findings: Set<Int> = []
+    var operations: Set<Int> = []
     for member in troubles.lazy.filter(\.standsAlone).map(\.member) + Array(parents.keys) {
       if case .finding(let index) = member { findings.insert(index) }
       if case .operation(let index) = member { operations.insert(index) }
@@ -80,15 +84,14 @@ struct IncidentLinks {
 
   /// Links what names its node problem or its operation, or cites one of their lines.
   private mutating func linkReferences() {
-    let (findings, operations) = (facts.findings, facts.operations)
+    let findings = facts.findings
+    let operations = facts.operations
     let candidates = troubles.compactMap(\.findingIndex)
-    var causes: [String?: Member] = [:]
     if !problemGroups.isEmpty {
       let indices = facts.consequenceIndices
       let byNodes = Dictionary(grouping: candidates) { findings[$0].nodes.affected }
       for (group, problems) in problemGroups.enumerated() {
         for problem in problems {
-          causes[problem.id] = .problems(group)
           let reasons = (problem.isOver ? [] : byNodes[problem.nodes] ?? []).filter {
             problem.isExplained(by: findings[$0])
           }
@@ -104,18 +107,16 @@ struct IncidentLinks {
     var byEvidence: [String: Int] = [:]
     for index in operations.indices.reversed() {
       if openIDs.contains(operations[index].id) { byID[operations[index].id] = .operation(index) }
-      guard operations[index].kind != .register || operations[index].status ?? 0 >= 400 else {
-        continue
-      }
+      if operations[index].kind == .register, operations[index].status ?? 0 < 400 { continue }
       for id in operations[index].evidence where citedIDs.contains(id) { byEvidence[id] = index }
     }
     for case .operation(let index) in troubles.map(\.member) {
       for effect in operations[index].effects {
-        join(.operation(index), effect.lag.flatMap { causes[$0.cause] }, isShown: true)
+        join(.operation(index), effect.lag.flatMap { causesByID[$0.cause] }, isShown: true)
       }
     }
     for (index, issue) in facts.unresolvedIssues.enumerated() {
-      join(.issue(index), causes[issue.cause], isShown: true)
+      join(.issue(index), causesByID[issue.cause], isShown: true)
       join(.issue(index), byID[issue.operation], isShown: true)
     }
     for index in candidates {
@@ -130,13 +131,11 @@ struct IncidentLinks {
   private mutating func linkWrongListings() {
     let rows = facts.wrongListings
     guard !rows.isEmpty else { return }
-    var members: [String: Member] = [:]
+    var members: [String?: Member] = [:]
     for index in troubles.compactMap(\.findingIndex) {
       members[facts.findings[index].id] = .finding(index)
     }
-    for (group, problems) in problemGroups.enumerated() {
-      for problem in problems { members[problem.id] = .problems(group) }
-    }
+    members.merge(causesByID) { _, cause in cause }
     let asked = Set(rows.borrowed.map { $0.operations }.joined())
     for index in facts.operations.borrowed.indices(where: { asked.contains($0.id) }) {
       members[facts.operations[index].id] = .operation(index)
@@ -145,12 +144,12 @@ struct IncidentLinks {
       facts.unresolvedIssues[$0].subject.instanceOnly
     }
     for (index, row) in rows.enumerated() {
-      for case let id? in [row.cause, row.finding] + row.operations {
+      for id in [row.cause, row.finding] + row.operations {
         join(.listing(index), members[id], isShown: true)
       }
       if !row.isOver {
-        join(
-          .listing(index), issues[row.subject.instanceOnly]?.first.map(Member.issue), isShown: true)
+        let issue = issues[row.subject.instanceOnly]?.first
+        join(.listing(index), issue.map(Member.issue), isShown: true)
       }
     }
   }
@@ -188,12 +187,13 @@ struct IncidentLinks {
   private mutating func link(_ troubles: [Trouble], by relations: (Trouble) -> [Trouble.Relation]) {
     var coincidences = Coincidences<Trouble.Key, Member>()
     for trouble in troubles {
-      for one in relations(trouble) {
+      for relation in relations(trouble) {
         coincidences.add(
-          trouble.member, one.key, from: trouble.start, until: one.until, leads: one.leads)
+          trouble.member, relation.key, from: trouble.start, until: relation.until,
+          leads: relation.leads)
       }
     }
-    for (one, other) in coincidences.pairs { join(one, other) }
+    for (member, other) in coincidences.pairs { join(member, other) }
   }
 
   /// Links each trouble to the latest node problem that blocks what it needs, or else to one that lasts when it begins.
@@ -209,12 +209,12 @@ struct IncidentLinks {
           blocker.blockage.explains(needs, at: Instant($0))
         }
       }
-      let blocker =
-        near.first { explains($0, trouble.needs) }
-        ?? near.first {
-          trouble.isSevere && explains($0, NodeChannel.immediate)
-            && !$0.blockage.isFading(at: Instant(trouble.start))
+      var blocker = near.first { explains($0, trouble.needs) }
+      if blocker == nil, trouble.isSevere {
+        blocker = near.first {
+          explains($0, NodeChannel.immediate) && !$0.blockage.isFading(at: Instant(trouble.start))
         }
+      }
       join(trouble.member, blocker.map { .problems($0.group) })
     }
   }
@@ -233,13 +233,15 @@ struct IncidentLinks {
   // MARK: union-find
 
   /// Joins two sets unless each has a cause; if the link `isShown`, a mistake does not count as one.
-  private mutating func join(_ one: Member, _ other: Member?, isShown: Bool = false) {
+  private mutating func join(_ member: Member, _ other: Member?, isShown: Bool = false) {
     guard let other else { return }
-    let (first, second) = (root(one), root(other))
-    let (parent, child) = first.isCause ? (first, second) : (second, first)
+    var parent = root(other)
+    var child = root(member)
+    if child.isCause { swap(&parent, &child) }
     guard !child.isCause else { return }
     if let mistake = ownCauses[child] {
-      guard isShown || !parent.isCause && ownCauses[parent] ?? mistake == mistake else { return }
+      let hasOtherCause = parent.isCause || ownCauses[parent] ?? mistake != mistake
+      if hasOtherCause, !isShown { return }
       if !parent.isCause { ownCauses[parent] = mistake }
     }
     parents[child] = parent

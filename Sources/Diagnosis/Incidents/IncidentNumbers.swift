@@ -7,10 +7,9 @@ package struct IncidentNumbers: Sendable {
 
   init(_ incidents: [Incident]) {
     count = incidents.count
-    byMemberID = Dictionary(
-      firstOf: incidents.flatMap { incident in
-        incident.number.map { number in incident.memberIDs.map { ($0, number) } } ?? []
-      })
+    let numbered = incidents.flatMap { incident in incident.memberIDs.map { ($0, incident.number) }
+    }
+    byMemberID = Dictionary(firstOf: numbered.compactMap { id, number in number.map { (id, $0) } })
   }
 
   /// The number of the incident that has this node problem, finding or operation.

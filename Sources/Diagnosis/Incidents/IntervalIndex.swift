@@ -10,7 +10,7 @@ struct IntervalIndex<Value> {
   init(_ values: [Value], interval: (Value) -> Facts.Interval) {
     all = values
     periods = PeriodIndex(
-      values.map(interval).map { (Instant($0.from ?? .min), Instant($0.to ?? .max)) })
+      values.map(interval).map { (Instant($0.lowerBound), Instant($0.upperBound)) })
   }
 
   /// The values whose interval, widened by `margin` ms, contains the time; the latest start first.

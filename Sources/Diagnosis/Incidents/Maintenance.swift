@@ -21,7 +21,8 @@ package struct Maintenance {
     let away = Set(problems.filter { !$0.isOver }.flatMap(\.nodes))
     nodes = problems.flatMap(\.nodes).distinct
     doneCount = nodes.count - away.count
-    (memberCount, isLeaving) = (max(first.memberCount, nodes.count), first.hasLeft)
+    memberCount = max(first.memberCount, nodes.count)
+    isLeaving = first.hasLeft
     isRollingRestart =
       !first.hasLeft && nodes.count > 1
       && zip(problems, problems.dropFirst()).allSatisfy { $0.isOver && $0.end <= $1.start }
@@ -29,4 +30,5 @@ package struct Maintenance {
   }
 
   package var isComplete: Bool { doneCount == memberCount }
+  var awaitsNextNode: Bool { isRollingRestart && !isComplete }
 }

@@ -47,11 +47,12 @@ struct Trouble {
   /// The troubles of an assessment in order of start time.
   static func all(in facts: Facts) -> [Trouble] {
     let surroundings = Surroundings(facts)
-    let (findings, operations) = (facts.findings.borrowed, facts.operations.borrowed)
+    let findings = facts.findings.borrowed
+    let operations = facts.operations.borrowed
     // A risk that has hurt an instance is an incident.
     let reporters = Set(facts.wrongListings.compactMap(\.finding))
-    var all = findings.indices {
-      $0.severity >= .notice && (!$0.isStandingRisk || reporters.contains($0.id))
+    var all = findings.indices { finding in
+      finding.severity >= .notice && (!finding.isStandingRisk || reporters.contains(finding.id))
     }.map { index in
       findings.withElement(at: index) { Trouble($0, at: index, surroundings) }
     }
@@ -63,7 +64,8 @@ struct Trouble {
   }
 
   private init(_ finding: Facts.Finding, at index: Int, _ surroundings: Surroundings) {
-    (member, start) = (.finding(index), finding.latestStart)
+    member = .finding(index)
+    start = finding.latestStart
     let end = max(start, finding.interval.to ?? start)
     isSevere = finding.severity >= .warning || finding.disposition?.isTask == true
     ownCause = finding.hasOwnCause ? finding.rule : nil
@@ -72,32 +74,34 @@ struct Trouble {
     if finding.dependsOnCluster, application == nil {
       needs = surroundings.possible(finding.needs.isEmpty ? NodeChannel.immediate : finding.needs)
     }
-    let isLoss = finding.isEmptyService || finding.calls != nil
     // An offline state expires minutes after the finding that led to it.
     let reachMs = finding.needs.contains(.offlineStates) ? Blockage.longestOnsetMs : Self.gapMs
-    relate(to: finding.subject, until: end + reachMs, leadsService: isLoss)
+    relate(to: finding.subject, until: end + reachMs, leadsService: finding.isOutage)
+    let until = end + Self.gapMs
     if let calls = finding.calls {
-      subjects.append(Relation(key: .application(calls.consumer), until: end + Self.gapMs))
+      subjects.append(Relation(key: .application(calls.consumer), until: until))
       if let service = calls.service {
-        subjects.append(Relation(key: .service(service), until: end + Self.gapMs))
+        subjects.append(Relation(key: .service(service), until: until))
       }
     } else if let host = finding.subscriber {
       subjects += surroundings.applications(at: host).map {
-        Relation(key: .application($0), until: end + Self.gapMs)
+        Relation(key: .application($0), until: until)
       }
     } else if let application, finding.isAboutNacos || !finding.isOngoing {
       let until = min(end, start + Blockage.longestOnsetMs) + Self.gapMs
       subjects.append(Relation(key: .application(application), until: until, leads: false))
     }
-    if finding.calls == nil {
+    if !finding.isAboutCalls {
       circumstances.append(Relation(key: .kind(finding.kind), until: start + Self.gapMs))
     }
     if isSevere || finding.isLoggedError { relateToCluster(until: end, leads: isSevere) }
   }
 
   private init(_ operation: Facts.Operation, at index: Int, _ surroundings: Surroundings) {
-    (member, start) = (.operation(index), operation.began ?? 0)
-    (standsAlone, isSevere) = (operation.hasLag, operation.hasLag)
+    member = .operation(index)
+    start = operation.began ?? 0
+    standsAlone = operation.hasLag
+    isSevere = operation.hasLag
     // An acknowledged problem is not in the assessment, but is still the cause.
     let causes = operation.effects.compactMap(\.lag?.cause)
     guard !causes.contains(where: surroundings.knownIDs.contains) else { return }
@@ -106,7 +110,8 @@ struct Trouble {
   }
 
   private init(_ issue: Facts.UnresolvedIssue, at index: Int, _ surroundings: Surroundings) {
-    (member, start) = (.issue(index), issue.since ?? 0)
+    member = .issue(index)
+    start = issue.since ?? 0
     switch issue.reason {
     case .neverArrived, .heldTwice: needs = surroundings.possible([.distro, .raft, .copies])
     case .failed, .unnamed: needs = surroundings.possible([.distro, .raft])
@@ -143,7 +148,8 @@ struct Trouble {
 
     init(_ facts: Facts) {
       applications = Set(facts.scope.applications)
-      (knownIDs, keepsDeadCopies) = (facts.scope.knownIDs, facts.scope.keepsDeadCopies)
+      knownIDs = facts.scope.knownIDs
+      keepsDeadCopies = facts.scope.keepsDeadCopies
       let hosts = Dictionary(firstOf: facts.consumers.map { ($0.name, $0.host) })
       let names = (facts.scope.applications + facts.consumers.map(\.name)).distinct
       byHost = Dictionary(grouping: names) { hosts[$0] ?? nil }

@@ -53,9 +53,10 @@ struct InstanceList {
   /// Reads a response; nil if it is not a list of instances.
   init?(_ document: JSONValue, request: InstanceRequest?, date: String?) {
     guard [nil, 0, 200].contains(document["code"]?.integer) else { return nil }
-    let data = document["data"] ?? document
-    let page = data["list"] ?? data["pageItems"] ?? data["instances"]
-    guard case .array(let items) = data["hosts"] ?? page ?? data else { return nil }
+    let data = document.payload
+    let hosts = data["hosts"]
+    let page = data[anyOf: "list", "pageItems", "instances"]
+    guard case .array(let items) = hosts ?? page ?? data else { return nil }
     for item in items {
       guard let ip = item["ip"]?.string, let port = item["port"]?.integer else { return nil }
       let address = Address(ip: IPAddress.canonical(ip), port: Int(port))
@@ -63,25 +64,24 @@ struct InstanceList {
       if entries[address]?.state.isListed != true { entries[address] = Entry(item) }
     }
     let names = [data["name"], items.first?["serviceName"], data["dom"]].compactMap { $0?.string }
-    service = request?.service ?? Facts.Subject()
+    if let request { service = request.service }
     if let name = names.first { service.setService(name, group: data["groupName"]?.string) }
 
     isProtected = data["reachProtectionThreshold"]?.bool == true && !items.isEmpty
     let isAdmin = request?.path.contains("/admin/") == true
     includesOffline = page != nil || isAdmin
-    let requested = data["clusters"]?.string ?? request?["clusters"] ?? request?["clusterName"]
-    clusters = Set((requested ?? "").split(separator: ",").map(String.init))
-    if clusters.isEmpty, includesOffline || request == nil && data["hosts"] == nil {
-      // These APIs return one cluster, or may have been asked for one.
-      clusters = entries.isEmpty ? ["DEFAULT"] : Set(entries.values.compactMap(\.cluster))
+    if let requested = data["clusters"]?.string ?? request?.clusters {
+      clusters = Set(requested.split(separator: ",").map(String.init))
     }
-    mayBeOnlyDefault =
-      clusters.isEmpty && data["hosts"] == nil
-      && entries.values.allSatisfy { $0.cluster ?? "DEFAULT" == "DEFAULT" }
-    let total = (data["count"] ?? data["totalCount"])?.integer
+    // These APIs return one cluster, or may have been asked for one.
+    let mayBeOfOneCluster = includesOffline || request == nil && hosts == nil
+    let named = Set(entries.values.compactMap(\.cluster))
+    if clusters.isEmpty, mayBeOfOneCluster { clusters = entries.isEmpty ? ["DEFAULT"] : named }
+    if clusters.isEmpty, hosts == nil { mayBeOnlyDefault = named.isSubset(of: ["DEFAULT"]) }
+    let lacksPages =
+      page != nil && data[anyOf: "count", "totalCount"]?.integer != Int64(items.count)
     // Nacos never returns a bare array, so a tool has extracted it.
-    isPartial =
-      request?.isFiltered ?? document.members.isEmpty || page != nil && total != Int64(items.count)
+    isPartial = lacksPages || request?.isFiltered ?? document.members.isEmpty
 
     if let now = data["lastRefTime"]?.integer, (1..<1 << 43).contains(now) {
       time = now...now
@@ -103,8 +103,8 @@ struct InstanceList {
 
 extension InstanceList.Entry {
   fileprivate init(_ item: JSONValue) {
-    let isHealthy = (item["healthy"] ?? item["valid"])?.bool ?? true
-    state = item["enabled"]?.bool == false ? .offline : isHealthy ? .online : .unhealthy
+    state = item[anyOf: "healthy", "valid"]?.bool == false ? .unhealthy : .online
+    if item["enabled"]?.bool == false { state = .offline }
     cluster = item["clusterName"]?.string
     weight = item["weight"]?.number
   }
@@ -135,18 +135,22 @@ struct InstanceRequest {
 
   /// The value of a parameter; nil if it is empty or a shell variable.
   subscript(name: String) -> String? {
-    parameters[name].flatMap { $0.isEmpty || $0.contains("$") ? nil : $0 }
+    guard let value = parameters[name], !value.isEmpty, !isVariable(name) else { return nil }
+    return value
   }
 
+  private func isVariable(_ name: String) -> Bool { parameters[name]?.contains("$") == true }
+
+  var clusters: String? { self["clusters"] ?? self["clusterName"] }
+
   var isFiltered: Bool {
-    isPipedToFilter || !["", "false"].contains(parameters["healthyOnly"] ?? "")
-      || parameters["clusterName"]?.contains("$") == true
+    let isHealthyOnly = ![nil, "", "false"].contains(parameters["healthyOnly"])
+    return isPipedToFilter || isHealthyOnly || isVariable("clusterName")
   }
 
   var service: Facts.Subject {
-    let isVariable = parameters["namespaceId"]?.contains("$") == true
     var subject = Facts.Subject(
-      namespace: isVariable ? nil : InputText(self["namespaceId"] ?? "public"))
+      namespace: isVariable("namespaceId") ? nil : InputText(self["namespaceId"] ?? "public"))
     if let name = self["serviceName"] { subject.setService(name, group: self["groupName"]) }
     return subject
   }
@@ -163,5 +167,15 @@ extension Facts.Subject {
     let parts = name.split(separator: "@@", maxSplits: 1).map { InputText(String($0)) }
     service = parts.last
     group = parts.count > 1 ? parts[0] : given.map { InputText($0) } ?? group ?? "DEFAULT_GROUP"
+  }
+}
+
+extension JSONValue {
+  /// The response without the envelope in which the v2 and v3 APIs wrap it.
+  var payload: JSONValue { self["data"] ?? self }
+
+  /// The value of a field whose name depends on the API.
+  fileprivate subscript(anyOf names: String...) -> JSONValue? {
+    names.compactMap { self[$0] }.first
   }
 }

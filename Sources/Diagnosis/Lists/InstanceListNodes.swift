@@ -27,18 +27,16 @@ struct InstanceListNodes {
     let port = host.flatMap(MemberList.urlHost)?.split(separator: ":").last ?? "8848"
     let machine = Self.machine.captures(in: exchange.prompt[...]).first
       .flatMap { Self.expand($0, forResponse: index, in: exchange) }
-    let heading = exchange.responses.dropFirst(index).first?.heading
-    if let heading { return knownNode(heading) ?? heading }
+    if let heading = exchange.responses.dropFirst(index).first?.heading { return resolved(heading) }
     guard typed.map(Self.isLoopback) == true, let machine, !Self.isLoopback(machine) else {
       return port == "8848" ? nil : host
     }
-    let name = port == "8848" ? machine : "\(machine):\(port)"
-    return knownNode(name) ?? name
+    return resolved(port == "8848" ? machine : "\(machine):\(port)")
   }
 
   /// The node that the user named for the file, or after which the file or one of its directories is named.
   func owner(of transcript: HTTPTranscript) -> String? {
-    if let node = transcript.node { return knownNode(node) ?? node }
+    if let node = transcript.node { return resolved(node) }
     let directories = transcript.path.parent.text.split(separator: "/").map(String.init)
     return ([Self.stem(transcript.path)] + directories.reversed()).lazy.compactMap(knownNode).first
   }
@@ -51,6 +49,9 @@ struct InstanceListNodes {
     return (isDistinct ? path.parent.lastComponent : path.parent).text
   }
 
+  /// The node of this name or address, or else the name as that of a node without logs.
+  private func resolved(_ name: String) -> String { knownNode(name) ?? name }
+
   private func knownNode(_ name: String) -> String? {
     if nodes.contains(where: { $0.id == InputText(name) }) { return name }
     guard let address = MemberList.urlHost(name) else { return nil }
@@ -61,8 +62,8 @@ struct InstanceListNodes {
 
   private static func stem(_ path: Path) -> String {
     let name = path.lastComponent.text
-    return String(
-      name.dropLast([".json", ".txt", ".out"].first(where: name.hasSuffix)?.count ?? 0))
+    guard let suffix = [".json", ".txt", ".out"].first(where: name.hasSuffix) else { return name }
+    return String(name.dropLast(suffix.count))
   }
 
   private static func isLoopback(_ host: String) -> Bool {
@@ -83,8 +84,7 @@ struct InstanceListNodes {
       result = host.replacing("${\(variable)}", with: values[index])
         .replacing("$\(variable)", with: values[index])
     }
-    let isUnique = exchange.responses.count <= 1 || result != host
-    return isUnique && MemberList.urlHost(result) != nil ? result : nil
+    if exchange.responses.count > 1, result == host { return nil }
+    return MemberList.urlHost(result) == nil ? nil : result
   }
-
 }

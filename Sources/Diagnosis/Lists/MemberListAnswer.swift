@@ -20,7 +20,7 @@ package struct MemberListAnswer: Sendable {
 
   /// Reads the list, with or without the envelope of the API; nil unless every element is a member.
   package init?(_ document: JSONValue) {
-    let items = (document["data"] ?? document).elements
+    let items = document.payload.elements
     entries = items.compactMap(Entry.init)
     guard !entries.isEmpty, entries.count == items.count else { return nil }
   }
@@ -29,21 +29,22 @@ package struct MemberListAnswer: Sendable {
 
   /// The members that any raft group names.
   package var raftMembers: Set<String> {
-    Set(entries.compactMap(\.view.groups).flatMap(\.values).flatMap { $0.members ?? [] })
+    Set(entries.compactMap(\.view.groups).flatMap(\.values).compactMap(\.members).joined())
   }
 
   /// The list with each node under one address, and without the `excluded` members.
   package func renamed(_ aliases: [String: String], without excluded: Set<String>) -> Self {
+    func canonical(_ address: String) -> String { aliases[address] ?? address }
     var copy = self
     // Of two entries for one node, only that under its own address has its raft groups.
     let ranked = entries.filter { $0.view.groups?.isEmpty == false } + entries
     copy.entries = ranked.map { entry in
       var entry = entry
-      entry.view.address = aliases[entry.view.address] ?? entry.view.address
+      entry.view.address = canonical(entry.view.address)
       entry.view.groups = entry.view.groups?.mapValues { group in
         var group = group
-        group.leader = group.leader.map { aliases[$0] ?? $0 }
-        group.members = group.members?.map { aliases[$0] ?? $0 }
+        group.leader = group.leader.map(canonical)
+        group.members = group.members?.map(canonical)
         return group
       }
       return entry
@@ -75,12 +76,11 @@ package struct MemberListAnswer: Sendable {
   ///
   /// The entries of its peers change every few seconds, so they show its clock.
   package func ageOfOwnEntry(_ address: String) -> Int64? {
-    guard let own = entries.first(where: { $0.view.address == address })?.refreshedAt else {
-      return nil
-    }
     let peers = entries.filter { $0.view.address != address && $0.state == .up }
-    if peers.isEmpty { return nil }
-    return max(0, (peers.compactMap(\.refreshedAt).max() ?? own) - own)
+    guard !peers.isEmpty,
+      let own = entries.first(where: { $0.view.address == address })?.refreshedAt
+    else { return nil }
+    return peers.compactMap(\.refreshedAt).reduce(own, max) - own
   }
 }
 
@@ -103,8 +103,8 @@ extension MemberListAnswer.Entry {
     view.reportsByGRPC = (member["grpcReportEnabled"] ?? ability)?.bool ?? false
     if let groups = info?["raftMetaData"]?["metaDataMap"] {
       view.groups = Dictionary(firstOf: groups.members.map { ($0.key, Self.group($0.value)) })
-    } else if info?["raftPort"] != nil,
-      view.version.flatMap({ ServerVersion($0) }).map({ $0 >= ServerVersion(1, 4) }) == true
+    } else if info?["raftPort"] != nil, let version = view.version.flatMap({ ServerVersion($0) }),
+      version >= ServerVersion(1, 4)
     {
       // From 1.4 on every node has raft groups, and publishes them with their first leader.
       view.groups = [:]

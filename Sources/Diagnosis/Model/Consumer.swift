@@ -41,32 +41,30 @@ extension Facts {
     for consumer in consumers {
       let described = consumer.disconnections.filter { period in
         calls[consumer.name, default: []].contains {
-          $0.first <= period.to ?? .max && $0.last >= period.from ?? .min
+          period.overlaps(Interval(from: $0.first, to: $0.last))
         }
       }
       for key in [consumer.name, consumer.host].compactMap(\.self) {
         periods[key, default: []] += described
       }
     }
-    func lies(_ one: Facts.Finding, within periods: [Facts.Interval]?) -> Bool {
-      guard let periods, let from = one.interval.from, let to = one.interval.to else {
+    func lies(_ finding: Finding, within periods: [Interval]?) -> Bool {
+      guard let periods, let from = finding.interval.from, let to = finding.interval.to else {
         return false
       }
-      let (start, end) = (from + Self.disconnectionMarginMs, to - Self.disconnectionMarginMs)
-      return periods.contains { start >= $0.from ?? .min && end <= $0.to ?? .max }
+      let margin = Self.disconnectionMarginMs
+      return periods.contains { !$0.begins(after: from + margin) && !$0.ends(before: to - margin) }
     }
-    let pushes = findings.filter {
-      lies($0, within: $0.subscriber.flatMap { periods[$0] })
-    }
+    let pushes = findings.filter { lies($0, within: $0.subscriber.flatMap { periods[$0] }) }
     let pushPeriods = Dictionary(grouping: pushes, by: \.nodes.affected).mapValues {
       $0.map(\.interval)
     }
-    let errors = findings.filter { one in
-      if [one.variant, one.reason].contains(Self.pushTimeout) {
-        return lies(one, within: pushPeriods[one.nodes.affected])
+    let errors = findings.filter { error in
+      if [error.variant, error.reason].contains(Self.pushTimeout) {
+        return lies(error, within: pushPeriods[error.nodes.affected])
       }
-      return one.isAboutNacos && one.lost != nil
-        && one.nodes.affected.allSatisfy { lies(one, within: periods[$0]) }
+      guard error.isAboutNacos, error.lost != nil else { return false }
+      return error.nodes.affected.allSatisfy { lies(error, within: periods[$0]) }
     }
     return Set((pushes + errors).map(\.id))
   }
@@ -123,18 +121,18 @@ extension Facts.Timeline {
     let changes = Set(nodes.flatMap { $0.periods.compactMap(\.from) }).sorted()
     var wasShown = nodes.contains { $0.periods.first?.state == .shown }
     for (index, at) in changes.enumerated() {
-      let states = nodes.compactMap { $0.periods.last { $0.from ?? .min <= at }?.state }
-      wasShown = wasShown || states.contains(.shown)
-      guard wasShown, !states.contains(.shown), states.contains(where: { $0 != .unknown }) else {
-        continue
+      let states = nodes.compactMap { $0.periods.last { !$0.interval.begins(after: at) }?.state }
+      if states.contains(.shown) {
+        wasShown = true
+      } else if wasShown, states.contains(where: { $0 != .unknown }) {
+        all.append(Facts.Interval(from: at, to: changes.dropFirst(index + 1).first))
       }
-      all.append(Facts.Interval(from: at, to: changes.dropFirst(index + 1).first))
     }
-    return all.sorted { $0.from ?? .min < $1.from ?? .min }.reduce(into: []) { merged, next in
-      guard let last = merged.last, next.from ?? .min <= last.to ?? .max else {
+    return all.sorted(on: \.lowerBound, by: <).reduce(into: []) { merged, next in
+      guard let last = merged.last, !next.begins(after: last.upperBound) else {
         return merged.append(next)
       }
-      if next.to ?? .max > last.to ?? .max { merged[merged.count - 1].to = next.to }
+      if last.ends(before: next.upperBound) { merged[merged.count - 1].to = next.to }
     }
   }
 }
@@ -143,16 +141,15 @@ extension Facts.Timeline.ConsumerHistory {
   /// The parts of `withdrawn` in which the consumer listed the instance for longer than a change usually takes.
   ///
   /// The servers' logs say nothing about the time after `end`.
-  package func stalePeriods(_ withdrawn: [Facts.Interval], end: Int64?) -> [Facts.Timeline
-    .StalePeriod]
-  {
+  package func stalePeriods(
+    _ withdrawn: [Facts.Interval], end: Int64?
+  ) -> [Facts.Timeline.StalePeriod] {
     periods.filter { $0.state == .shown }.flatMap { period in
       withdrawn.compactMap { interval in
-        let from = max(period.from ?? 0, interval.from ?? 0)
+        let from = max(period.interval.start, interval.start)
         let to = [period.to, interval.to].compactMap(\.self).min()
-        guard from <= end ?? .max, to ?? end ?? from > from + usualDelayMs else {
-          return nil
-        }
+        if let end, from > end { return nil }
+        guard to ?? end ?? from > from + usualDelayMs else { return nil }
         return .init(from: from, to: to, node: nodeByPeriodStart[period.from])
       }
     }

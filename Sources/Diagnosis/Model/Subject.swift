@@ -49,9 +49,14 @@ extension Facts.Subject {
 
   /// True if both subjects denote the same instance; an unknown port matches any port.
   package func isSame(as other: Facts.Subject) -> Bool {
-    ip == other.ip && service == other.service && group == other.group
-      && namespace == other.namespace
-      && (port == other.port || port == nil || other.port == nil)
+    ip == other.ip && isOfSameService(as: other) && mayBeEqual(port, other.port)
+  }
+
+  /// False for a subject that has at most a client id, by which no user knows it.
+  package var isNamed: Bool { service != nil || ip != nil }
+
+  package func isOfSameService(as other: Self) -> Bool {
+    (service, group, namespace) == (other.service, other.group, other.namespace)
   }
 
   /// The namespace, group and service, with the defaults filled in.
@@ -69,26 +74,14 @@ extension Facts.Subject {
   /// The key that sorts by service and address; comparing lengths first puts 10.0.0.9 before 10.0.0.10.
   package var order: (InputText, InputText, InputText, Int, InputText, Int) {
     let ip = self.ip ?? ""
-    return (
-      service ?? "", group ?? "", namespace ?? "", ip.byteCount, ip,
-      port ?? 0
-    )
+    return (service ?? "", group ?? "", namespace ?? "", ip.byteCount, ip, port ?? 0)
   }
-}
 
-extension InputText {
-  /// The number after the last colon.
-  package var port: Int? { unredacted.split(separator: ":").last.flatMap { Int($0) } }
-}
-
-extension Facts.Subject {
   /// Whether `other` is of this subject's service; a subject without one, such as a whole client, covers all.
   package func coversService(of other: Self) -> Bool {
-    func agree(_ one: InputText?, _ two: InputText?) -> Bool {
-      one == nil || two == nil || one == two
-    }
-    return service == nil
-      || service == other.service && agree(group, other.group) && agree(namespace, other.namespace)
+    guard let service else { return true }
+    return service == other.service && mayBeEqual(group, other.group)
+      && mayBeEqual(namespace, other.namespace)
   }
 
   /// The names by which a user can select this subject: service, IP, ip:port or client.
@@ -96,4 +89,14 @@ extension Facts.Subject {
     let whole: InputText? = service.flatMap { name in group.map { "\($0)@@\(name)" } }
     return [ip, service, client, address, whole].compactMap(\.self)
   }
+}
+
+/// A part of a subject that is not logged may have any value.
+private func mayBeEqual<Part: Equatable>(_ first: Part?, _ second: Part?) -> Bool {
+  if let first, let second { first == second } else { true }
+}
+
+extension InputText {
+  /// The number after the last colon.
+  package var port: Int? { unredacted.split(separator: ":").last.flatMap { Int($0) } }
 }

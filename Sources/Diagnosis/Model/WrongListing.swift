@@ -42,17 +42,19 @@ extension Facts {
       self.init(
         row.kind, subject, on: node, from: row.from.milliseconds, to: (row.to ?? now).milliseconds,
         isOver: row.to != nil)
-      (isCutShort, isCertain, mechanism) = (row.isCutShort, row.isCertain, row.mechanism)
-      (roster, emptyRange) = (row.roster, row.emptyPeriod)
+      isCutShort = row.isCutShort
+      isCertain = row.isCertain
+      mechanism = row.mechanism
+      roster = row.roster
+      emptyRange = row.emptyPeriod
     }
 
     /// The part of the row in which the node listed no healthy instance of the service.
     package var whileEmpty: Self? {
       guard let emptyRange, emptyRange.lowerBound.milliseconds < to else { return nil }
       var part = self
-      (part.from, part.to) = (
-        emptyRange.lowerBound.milliseconds, min(to, emptyRange.upperBound.milliseconds)
-      )
+      part.from = emptyRange.lowerBound.milliseconds
+      part.to = min(to, emptyRange.upperBound.milliseconds)
       part.isOver = isOver || part.to < to
       return part
     }
@@ -73,7 +75,8 @@ extension Facts {
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   package var lastMoment: Int64? {
-    scope.span.to.map { min($0, scope.shutdown.map { $0 - Tolerance.clientsLeave } ?? $0) }
+    guard let end = scope.span.to, let shutdown = scope.shutdown else { return scope.span.to }
+    return min(end, shutdown - Tolerance.clientsLeave)
   }
 }
 
@@ -88,8 +91,8 @@ package struct ListedTime {
   package var isOver: Bool { rows.allSatisfy(\.isOver) }
 
   /// The order of the names of nodes, in which `node10` follows `node9`.
-  static func precedes(_ one: InputText, _ other: InputText) -> Bool {
-    (one.byteCount, one) < (other.byteCount, other)
+  static func precedes(_ name: InputText, _ other: InputText) -> Bool {
+    (name.byteCount, name) < (other.byteCount, other)
   }
 }
 

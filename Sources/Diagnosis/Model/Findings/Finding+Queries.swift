@@ -8,12 +8,24 @@ extension Facts.Finding {
     self.rule == rule.rawValue && (variant == nil || self.variant == variant?.rawValue)
   }
 
-  package var start: Int64 { interval.from ?? interval.to ?? 0 }
+  package func matches(anyOf rules: Rule...) -> Bool { rules.contains { $0.rawValue == rule } }
+
+  package var start: Int64 { interval.from ?? interval.end }
+  /// The end so far, if it continues.
+  package var end: Int64 { interval.to ?? start }
+
+  package var isAboutCalls: Bool { calls != nil }
+
+  /// True if consumers were left without an instance that works.
+  var isOutage: Bool { isAboutCalls || isEmptyService }
 
   /// True for a setting or limitation that holds all the time, as opposed to something that happened.
   var isStandingRisk: Bool {
-    isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
-      || matches(.upgradeUnfinished) || matches(.switchChanged) || isRisk
+    switch knownRule {
+    case .upgradeUnfinished, .switchChanged, .clusterRisk: true
+    case .writeNotForwarded where variant == RuleVariant.delete.rawValue: false
+    default: isStanding || isAboutLogs
+    }
   }
 
   /// True for instances that a fault has cut off, while they are harm.
@@ -40,8 +52,7 @@ extension Facts.Finding {
 
   /// True if a node kept an old state of an instance.
   var isStaleListing: Bool {
-    matches(.syncMissing) || matches(.syncDelay) || matches(.splitView) || matches(.wrongListing)
-      || isFromAnswers
+    matches(anyOf: .syncMissing, .syncDelay, .splitView, .wrongListing, .listsDiffer)
   }
 
   /// True if a problem of any node can bring it about; failed calls and services that were emptied on request have their
@@ -49,20 +60,20 @@ extension Facts.Finding {
   var dependsOnCluster: Bool {
     if let calls { return calls.has(.nodeBehind) }
     if isEmptyService, nodes.operated != nil { return false }
-    return !hasOwnCause && disposition != .harmless && (!needs.isEmpty || !isAboutInstance)
+    guard !hasOwnCause, disposition != .harmless else { return false }
+    return !needs.isEmpty || !isAboutInstance
   }
 
   /// True for a malfunction that can make any request fail or arrive late.
   var breaksChanges: Bool { matches(.syncBehind) || matches(.ownerUnreachable, .main) }
 
   package var isRaftOutage: Bool {
-    matches(.raftGroupStuck) || matches(.raftNoLeader) || matches(.raftMemberMissing)
+    matches(anyOf: .raftGroupStuck, .raftNoLeader, .raftMemberMissing)
   }
 
   /// True for a bad result of an operation that would be the same in a healthy cluster.
   var hasOwnCause: Bool {
-    matches(.heartbeatAfterOffline) || matches(.deleteHadNoEffect)
-      || matches(.operationMissedTarget)
+    matches(anyOf: .heartbeatAfterOffline, .deleteHadNoEffect, .operationMissedTarget)
   }
 
   /// True if the finding reports that an operation failed, was late or was undone.
@@ -84,16 +95,16 @@ extension Facts.Finding {
 
   /// The start of the last period in which a service had no instance.
   package var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured[.emptyMs] ?? 0) } }
-}
 
-extension Facts.FailedCalls {
-  package func has(_ cause: FailedCalls.Cause) -> Bool { stages.contains { $0.cause == cause } }
-}
-
-extension Facts.Finding {
   /// Sorts by severity, then by certainty, then by start.
   fileprivate var weight: (Int, Int, Int64, String) {
-    (-severity.rank, verdict == .proved ? 0 : verdict == .likely ? 1 : 2, interval.from ?? .min, id)
+    let doubt =
+      switch verdict {
+      case .proved: 0
+      case .likely: 1
+      default: 2
+      }
+    return (-severity.rank, doubt, interval.lowerBound, id)
   }
 
   package func isWorse(than other: Self) -> Bool { weight < other.weight }
@@ -101,4 +112,8 @@ extension Facts.Finding {
 
 extension [Facts.Finding] {
   package var worstFirst: Self { sorted(on: { $0.weight }, by: <) }
+}
+
+extension Facts.FailedCalls {
+  package func has(_ cause: FailedCalls.Cause) -> Bool { stages.contains { $0.cause == cause } }
 }

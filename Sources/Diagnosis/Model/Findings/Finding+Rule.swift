@@ -12,7 +12,7 @@ extension Facts.Finding {
 
   /// Compares `kind` without building it.
   package func isSameKind(as other: Self) -> Bool {
-    rule == other.rule && variant == other.variant && reason == other.reason
+    (rule, variant, reason) == (other.rule, other.variant, other.reason)
   }
 
   /// The sort rank among findings of equal severity; topics that readers ask about first are lowest.
@@ -28,7 +28,11 @@ extension Facts.Finding {
 
   /// True if the problem is still ongoing when the logs end.
   package var isOngoing: Bool {
-    healed.map { !$0 } ?? (isStanding || descriptor?.topic == .nodes || descriptor?.topic == .logs)
+    if let healed { return !healed }
+    return switch descriptor?.topic {
+    case .nodes, .logs: true
+    default: isStanding
+    }
   }
 
   /// True if the finding is a fault only when the operator did not intend it.
@@ -57,8 +61,11 @@ extension Facts.Finding {
   package mutating func restoreDisposition() {
     guard isLoggedError else { return }
     disposition =
-      healed == true
-      ? .resolved : verdict != .proved ? .toCheck : severity >= .warning ? .toDo : .harmless
+      switch (healed, verdict) {
+      case (true, _): .resolved
+      case (_, .proved): severity >= .warning ? .toDo : .harmless
+      default: .toCheck
+      }
   }
 
   /// True for an ongoing fault that needs action regardless of the operator's intent.
@@ -78,14 +85,16 @@ extension Facts.Finding {
   /// True if the finding reports a service that lost all its instances.
   package var isEmptyService: Bool { matches(.serviceEmpty) }
 
+  private var repetitions: Int64 { measured[.count] ?? 1 }
+
   /// True if the finding covers several periods in which a service had no instance.
-  var wasEmptyAgain: Bool { isEmptyService && measured[.count] ?? 1 > 1 }
+  var wasEmptyAgain: Bool { isEmptyService && repetitions > 1 }
 
   /// True if the finding reports a service that still has no instance when the logs end.
   package var isStillEmpty: Bool { isEmptyService && isOngoing }
 
   /// True for an error with a known reason that was logged many times or keeps recurring.
-  package var isFrequent: Bool { !reason.isEmpty && measured[.count] ?? 0 >= (isOngoing ? 3 : 10) }
+  package var isFrequent: Bool { !reason.isEmpty && repetitions >= (isOngoing ? 3 : 10) }
 
   /// True for an error that is neither suppressed nor resolved, but has too few lines to count as a fault.
   package var isUnsettledError: Bool { disposition == .toCheck && severity == .notice }
