@@ -113,27 +113,25 @@ let package = Package(
     module("EmbeddedPatterns", ["Primitives", "Analysis", "CPatterns"]),
 
     module("Explaining", ["Primitives", "Input", "Analysis", "Detectors"]),
-    module("Messages", ["Primitives"]),
-    module("Assessing", ["Primitives", "Analysis", "Detectors", "Messages"]),
-    module(
-      "Reports",
-      [
-        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Messages", "Assessing",
-        "CJansson",
-      ]),
-    module("Export", ["Primitives", "Analysis", "Reports", "CSQLite"]),
-    module("Alerts", ["Primitives", "Input", "Reports"]),
+    module("JSON", ["Primitives", "CJansson"]),
+    // What decides cannot import a sentence, and what words cannot import the analysis (Sources/Diagnosis/Vocabulary.swift).
+    module("Diagnosis", ["Primitives", "Input", "Analysis", "Detectors", "JSON"]),
+    module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis"]),
+    module("Documents", ["Primitives"]),
+    module("Wording", ["Primitives", "Explaining", "Diagnosis", "Live", "Documents"]),
+    module("Outputs", ["Primitives", "Input", "Explaining", "JSON", "Wording"]),
+    module("Export", ["Primitives", "Analysis", "Outputs", "CSQLite"]),
+    module("Alerts", ["Primitives", "Input", "Outputs"]),
     module(
       "Pipeline",
       [
-        "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "Reports",
-        "Export",
+        "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "JSON", "Outputs", "Export",
       ]),
     module("Arguments", ["Primitives"]),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
-        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Reports", "Export", "Alerts",
+        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export", "Alerts",
         "Pipeline", "Arguments",
       ],
       swiftSettings: releaseSettings(unprofiledFlags),
@@ -168,28 +166,28 @@ let package = Package(
       ["Scenarios", "Primitives", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
     tests("TimelinesTests", ["Sweeps", "Primitives", "Analysis"]),
     tests("ClusterTests", ["Scenarios", "Primitives", "Analysis"]),
-    tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors", "Assessing"]),
+    tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors", "Diagnosis"]),
     tests(
       "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
-    tests("ExportTests", ["Primitives", "Analysis", "Reports", "Export"]),
-    tests("AlertsTests", ["Primitives", "Input", "Assessing", "Reports", "Alerts"]),
+    tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"]),
+    tests("AlertsTests", ["Primitives", "Input", "Diagnosis", "Outputs", "Alerts"]),
     tests(
       "ReportsTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
-        "EmbeddedPatterns", "Messages", "Assessing", "Reports",
+        "EmbeddedPatterns", "JSON", "Diagnosis", "Live", "Documents", "Wording", "Outputs",
       ]),
     tests(
       "ArgumentsTests",
       [
-        "ProcessSupport", "Primitives", "Input", "Explaining", "Assessing", "Reports", "Export",
+        "ProcessSupport", "Primitives", "Input", "Explaining", "Diagnosis", "Outputs", "Export",
         "Pipeline", "Arguments", "nacoscope",
       ]),
     tests(
       "NacoscopeTests",
       [
-        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Assessing",
-        "Reports", "Export", "Pipeline", "Arguments", "nacoscope",
+        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Diagnosis",
+        "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
       ]),
   ]
 )

@@ -69,14 +69,4 @@ extension Facts.Finding {
     return interval.to ?? interval.from ?? .max < begin + Retention.marginMs
   }
 
-  /// A copy with only the parts that a retraction needs.
-  package var brief: Facts.Finding {
-    var brief = self
-    brief.text = Message()
-    brief.advice = []
-    brief.evidence = []
-    brief.alternatives = []
-    brief.references = []
-    return brief
-  }
 }

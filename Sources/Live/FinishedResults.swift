@@ -4,7 +4,7 @@ package import Primitives
 
 /// The older results that a live run still reports after it has discarded their source data.
 ///
-/// These results are final. They are already worded, and have the text of the lines that they cite.
+/// These results are final. They have the text of the lines that they cite.
 package struct FinishedResults: Sendable {
   /// The results that one pass removed from the analysis.
   private struct Batch: Sendable {
@@ -34,13 +34,14 @@ package struct FinishedResults: Sendable {
   package init() {}
 
   /// Keeps what the report `before` a pass has and the one `after` it lacks.
-  package mutating func add(_ before: Facts, after: Facts, horizon: Int64) {
+  package mutating func add(_ diagnosis: Diagnosis, after: Facts, horizon: Int64) {
+    let before = diagnosis.facts
     let previous = batches.last?.period.upperBound ?? begin.milliseconds
     var batch = Batch(period: min(previous, horizon)..<horizon)
     let remaining = Set(
       after.findings.map(\.id) + after.nodeProblems.map(\.id) + after.operations.map(\.id))
     // Nothing would ever end a task that is kept here.
-    let tasks = Set(before.tasks.map(\.id))
+    let tasks = Set(diagnosis.tasks.map(\.id))
     func isFinished(_ id: String, at end: Int64?) -> Bool {
       end ?? .min < horizon && !remaining.contains(id) && !tasks.contains(id)
     }

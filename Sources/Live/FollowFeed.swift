@@ -54,17 +54,17 @@ package struct FollowFeed {
 
   /// Treats a report as already announced, and the operations before `horizon` too.
   package mutating func adopt(
-    _ facts: Facts, at moment: FollowMoment, horizon: Int64? = nil, lacksOldLogs: Bool = false
+    _ diagnosis: Diagnosis, at moment: FollowMoment, horizon: Int64? = nil, lacksOldLogs: Bool = false
   ) {
-    incidents.adopt(facts.assessment, at: moment, lacksOldLogs: lacksOldLogs)
-    operations.adopt(facts, at: moment, includingWaiting: true)
+    incidents.adopt(diagnosis, at: moment, lacksOldLogs: lacksOldLogs)
+    operations.adopt(diagnosis.facts, at: moment, includingWaiting: true)
     operations.horizon = horizon ?? operations.horizon
   }
 
   /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.
-  package mutating func skipPast(_ facts: Facts, at moment: FollowMoment) -> [Severity] {
-    operations.adopt(facts, at: moment, includingWaiting: false)
-    let past = incidents.updates(for: facts.assessment, tasks: facts.tasks, at: moment)
+  package mutating func skipPast(_ diagnosis: Diagnosis, at moment: FollowMoment) -> [Severity] {
+    operations.adopt(diagnosis.facts, at: moment, includingWaiting: false)
+    let past = incidents.updates(for: diagnosis, at: moment)
       .filter { $0.entry?.phase == .over }
     guard past.count > Self.maxPastIncidents else { return [] }
     for var update in past {
@@ -78,15 +78,14 @@ package struct FollowFeed {
 
   /// Passes the messages that are due to `deliver`, until it returns false.
   /// - Parameters:
-  ///   - report: the latest report, without known issues.
+  ///   - diagnosis: the latest one, without known issues.
   ///   - moment: when the report was made.
   ///   - known: the ids of known issues, which are announced again once they are no longer known.
-  ///   - tasks: those of the report, if the caller has computed them.
   ///   - isHistory: whether a previous run has already dealt with the time of a finding.
   ///   - deliver: prints a message, and returns false if it has to be offered again.
   /// - Returns: Whether messages are undelivered, or a retraction needs another report to confirm it.
   package mutating func update(
-    _ facts: Facts, at moment: FollowMoment, known: Set<String> = [], tasks: [Diagnosis.Task]? = nil,
+    _ diagnosis: Diagnosis, at moment: FollowMoment, known: Set<String> = [],
     isHistory: (Facts.Finding) -> Bool = { _ in false }, deliver: (FollowMessage) -> Bool
   ) -> Bool {
     guard drain(deliver) else { return true }
@@ -96,14 +95,14 @@ package struct FollowFeed {
       formerCounts[severity, default: 0] += 1
     }
     raiseAlarmLevel()
-    let assessment = facts.assessment
-    let tasks = tasks ?? assessment.tasks
+    let facts = diagnosis.facts
+    let scope = facts.scope
     var announced: [Update] = []
     for var update in incidents.advance(
-      to: assessment, tasks: tasks, at: moment, dispositions: facts.dispositions)
+      to: diagnosis, at: moment, dispositions: facts.dispositions)
     {
       if let change = update.change, update.replaced.isEmpty,
-        isHistory(change.lead) || change.lead.isBeforeRetention(of: assessment.scope)
+        isHistory(change.lead) || change.lead.isBeforeRetention(of: scope)
       {
         update.silence()
       }
@@ -113,7 +112,7 @@ package struct FollowFeed {
       }
       if update.change == nil { apply(update) } else { announced.append(update) }
     }
-    let source = FollowMessage.Source(facts)
+    let source = FollowMessage.Source(diagnosis)
     var lines = operations.lines(for: facts, at: moment).map {
       Pending(message: FollowMessage($0, source))
     }
@@ -123,7 +122,7 @@ package struct FollowFeed {
     queue = (lines + messages(for: announced, source)).sorted(on: \.message.at, by: <)[...]
     source.citedIDs = queue.compactMap { $0.updates.first?.change?.lead.evidence.first }
     guard drain(deliver) else { return true }
-    queueAllClear(source, hasTasks: !tasks.isEmpty, at: moment)
+    queueAllClear(source, hasTasks: !diagnosis.tasks.isEmpty, at: moment)
     needsUpdates =
       operations.hasDeferredLines || clearSince != nil || incidents.mayChange
     awaitsLines = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
@@ -156,7 +155,7 @@ package struct FollowFeed {
   private mutating func queueAllClear(
     _ source: FollowMessage.Source, hasTasks: Bool, at moment: FollowMoment
   ) {
-    let facts = source.facts
+    let facts = source.diagnosis.facts
     guard !raiseAlarmLevel(), let level = alarmLevel, !hasTasks, !operations.isWaiting,
       !incidents.hasOpenCause,
       !moment.isBlind, facts.isFullyRead, facts.starting.isEmpty,
@@ -200,15 +199,15 @@ package struct FollowFeed {
   package var hasDelivered: Bool { lastTime != .min }
 
   /// The closing message, with the counts of this run and the tasks of its final report.
-  package func summary(of facts: Facts, at moment: FollowMoment) -> FollowMessage {
+  package func summary(of diagnosis: Diagnosis, at moment: FollowMoment) -> FollowMessage {
     let counts = Array(formerCounts) + printedEntries.values.map { (key: $0, value: 1) }
     let totals = FollowMessage.Totals(
       incidents: counts.filter { $0.key >= .warning }.reduce(0) { $0 + $1.value },
       notices: counts.filter { $0.key < .warning }.reduce(0) { $0 + $1.value },
       operations: operations.count,
-      isComplete: facts.isFullyRead && moment.disconnected.isEmpty,
+      isComplete: diagnosis.facts.isFullyRead && moment.disconnected.isEmpty,
       endsInSilence: moment.isSilent && alarmLevel != nil)
-    return FollowMessage(.summary(totals), at: moment.newest, FollowMessage.Source(facts))
+    return FollowMessage(.summary(totals), at: moment.newest, FollowMessage.Source(diagnosis))
   }
 }
 

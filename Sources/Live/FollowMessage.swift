@@ -24,58 +24,19 @@ package struct FollowMessage {
     var endsInSilence: Bool
   }
 
-  /// The report that messages are about, with the lookups that they share.
-  final class Source {
-    let facts: Facts
+  /// The diagnosis that messages are about, with the lookups that they share.
+  package final class Source {
+    package let diagnosis: Diagnosis
     /// The lines that the messages cite; they are read in one call, because compressed files cannot seek.
     var citedIDs: [String] = []
-    private(set) lazy var cited = Dictionary(
-      firstOf: facts.evidence.read(citedIDs).map { ($0.id, $0) })
-    private lazy var skippedWithErrors = facts.skippedWithErrors
-    private lazy var timelines = Dictionary(grouping: facts.timelines, by: \.subject.service)
-    /// The sections without an incident, which every message needs.
-    private var common: Wording?
+    package private(set) lazy var cited = Dictionary(
+      firstOf: diagnosis.facts.evidence.read(citedIDs).map { ($0.id, $0) })
+    /// The part that every message needs.
+    package private(set) lazy var outline = diagnosis.only(nil)
 
-    init(_ facts: Facts) { self.facts = facts }
-
-    /// Sections with at most one incident, so that the cost of a message does not grow with the report.
-    func sections(_ options: RenderOptions, of incident: Incident? = nil) -> Wording {
-      if let incident { return Wording(part(of: incident), options) }
-      let sections = common?.with(options) ?? Wording(part(of: nil), options)
-      common = sections
-      return sections
-    }
-
-    private func part(of incident: Incident?) -> Facts {
-      var part = Facts()
-      (part.nodes, part.span, part.shutdown) = (facts.nodes, facts.span, facts.shutdown)
-      (part.skipped, part.registry) = (skippedWithErrors, facts.registry)
-      part.wrongListings =
-        incident?.wrongListings ?? facts.wrongListings.filter { !$0.operations.isEmpty }
-      if let incident {
-        (part.applications, part.filters) = (facts.applications, facts.filters)
-        (part.nodeProblems, part.findings) = (incident.nodeProblems, incident.findings)
-        (part.operations, part.unresolvedIssues) = (incident.operations, incident.unresolvedIssues)
-        part.timelines = incident.subjects.map(\.service).distinct.flatMap { timelines[$0] ?? [] }
-      }
-      return part
-    }
+    init(_ diagnosis: Diagnosis) { self.diagnosis = diagnosis }
   }
 
-  /// A message as a chat gets it.
-  package struct Alert {
-    /// The incident as one finding, whose id is the same in all messages about it.
-    package var finding: Facts.Finding
-    /// Replaces the title of the finding; it is redacted, like the summary.
-    package var title: Bilingual
-    package var change: FindingChange
-    package var summary: AlertSummary?
-    /// The time of the message in the nodes' zone.
-    package var time: String
-
-    /// The rule of the finding that stands for an all-clear.
-    package static let allClearRule = "all-clear"
-  }
 
   let content: Content
   /// The log time at the start of the line.
@@ -92,43 +53,6 @@ package struct FollowMessage {
     switch line {
     case .single(let progress, let at): self.init(.operation(progress), at: at, source)
     case .folded(let all): self.init(.foldedOperations(all), at: all.interval.to ?? 0, source)
-    }
-  }
-
-  /// The date of the time at the start of the line.
-  package var day: String? { TimeFormatter.day(at, of: source.facts) }
-
-  /// The message for a terminal or a file: a line that begins with the time, and indented details.
-  package func text(_ options: RenderOptions) -> String {
-    FollowMessageText(self, options).lines.map { $0 + "\n" }.joined()
-  }
-
-  /// The message for a chat; nil for operations, counts and the summary, which are only printed.
-  package func alert(_ options: RenderOptions) -> Alert? {
-    func both(_ word: (FollowMessageText) -> RichText) -> Bilingual {
-      Bilingual { language in
-        var options = options
-        options.language = language
-        return word(FollowMessageText(self, options)).plainText
-      }
-    }
-    let time = TimeFormatter.second(at, of: source.facts)
-    switch content {
-    case .operation, .foldedOperations, .routine, .summary: return nil
-    case .allClear(let severity):
-      let finding = Facts.Finding(
-        id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,
-        interval: Facts.Interval(from: at), healed: true)
-      let title = Redactor(options).both(WordingFollow.allClear.message)
-      return Alert(finding: finding, title: title, change: .healed, time: time)
-    case .incident(let change, let id):
-      var finding = change.asFinding(id: id)
-      let title = both { $0.chatTitle(of: change) }
-      let text = both { $0.summary(of: change) }
-      let summary = text.isEmpty ? nil : AlertSummary(incidentID: id, text: text)
-      if summary != nil || !change.hasAdvice { finding.advice = [] }
-      return Alert(
-        finding: finding, title: title, change: change.kind.basic, summary: summary, time: time)
     }
   }
 }

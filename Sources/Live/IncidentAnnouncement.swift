@@ -78,7 +78,7 @@ struct IncidentAnnouncement {
     if phase != .ongoing { entry.phase = phase }
     // A planned stop says nothing about the node staying away.
     entry.causes += zip(incident.causes, incident.base.nodeProblems).map { cause, problem in
-      Facts.Finding(rule: cause.rule, nodes: problem.isPlanned ? .init() : cause.nodes)
+      Facts.Finding.marker(rule: cause.rule, nodes: problem.isPlanned ? [] : cause.nodes.affected)
     }.filter { one in
       !entry.causes.contains { $0.rule == one.rule && $0.nodes.affected == one.nodes.affected }
     }

@@ -51,11 +51,4 @@ extension IncidentChange {
       (kind, healedAt) = (.healed, moment.newest)
     }
   }
-
-  /// The incident as one finding for alerts, under the id that all its messages have.
-  package func asFinding(id: String) -> Facts.Finding {
-    var finding = lead
-    (finding.id, finding.severity) = (id, severity)
-    return finding
-  }
 }

@@ -24,8 +24,8 @@ struct IncidentHistory {
   private let endedOwners: [String: Int]
 
   /// - Complexity: O(n log n) in the findings and operations, plus O(entries) for each incident that is new
-  init(_ facts: Facts, tasks: [Diagnosis.Task], after tracker: ChangeTracker) {
-    builder = IncidentBuilder(facts, tasks: tasks)
+  init(_ diagnosis: Diagnosis, after tracker: ChangeTracker) {
+    builder = diagnosis.incidentBuilder
     let entries = tracker.entries.values.sorted { ($0.changedAt, $0.id) > ($1.changedAt, $1.id) }
     let open = entries.filter { $0.phase != .over }
     let ended = entries.filter { $0.phase == .over }
@@ -33,7 +33,7 @@ struct IncidentHistory {
     openOwners = Dictionary(firstOf: open.flatMap { one in one.members.keys.map { ($0, one.id) } })
     endedOwners = Dictionary(
       firstOf: ended.indices.flatMap { index in ended[index].members.keys.map { ($0, index) } })
-    let occurrences = builder.occurrences
+    let occurrences = diagnosis.occurrences
     var remaining: [LiveIncident] = []
     for incident in occurrences + risks(besides: occurrences) {
       if let rest = LiveIncident(incident, builder).flatMap({ news(in: $0) }) {

@@ -39,13 +39,13 @@ package struct IncidentTracker {
 
   package mutating func forget(_ ids: Set<String>) { tracker.forget(ids) }
 
-  /// Treats an assessment as already announced.
+  /// Treats a diagnosis as already announced.
   ///
   /// A saved incident stays open, so that its end is announced exactly once. If the input `lacksOldLogs`, an open one
   /// may only seem to be over, and is closed without a message.
-  package mutating func adopt(_ facts: Facts, at moment: FollowMoment, lacksOldLogs: Bool)
+  package mutating func adopt(_ diagnosis: Diagnosis, at moment: FollowMoment, lacksOldLogs: Bool)
   {
-    let history = IncidentHistory(facts, tasks: facts.tasks, after: tracker)
+    let history = IncidentHistory(diagnosis, after: tracker)
     let seemingEnds = Set(history.present.filter { $0.phase(at: nil) == .over }.map(\.lead.id))
     for var update in updates(for: history, at: moment) {
       update.silence()
@@ -58,30 +58,30 @@ package struct IncidentTracker {
     }
   }
 
-  /// The updates that the incidents of an assessment call for.
+  /// The updates that the incidents of a diagnosis call for.
   package mutating func updates(
-    for facts: Facts, tasks: [Diagnosis.Task], at moment: FollowMoment
+    for diagnosis: Diagnosis, at moment: FollowMoment
   )
     -> [Update]
   {
-    updates(for: IncidentHistory(facts, tasks: tasks, after: tracker), at: moment)
+    updates(for: IncidentHistory(diagnosis, after: tracker), at: moment)
   }
 
   /// Like `updates`, and also ends the incidents that later lines have disproved.
   ///
   /// `dispositions` gives what was decided about a logged error that is no finding any more.
   package mutating func advance(
-    to facts: Facts, tasks: [Diagnosis.Task], at moment: FollowMoment,
+    to diagnosis: Diagnosis, at moment: FollowMoment,
     dispositions: (Facts.Finding) -> [Disposition]
   ) -> [Update] {
-    let history = IncidentHistory(facts, tasks: tasks, after: tracker)
+    let history = IncidentHistory(diagnosis, after: tracker)
     let changed = updates(for: history, at: moment)
     tracker.remove {
       $0.phase == .over && $0.changedAt < moment.newest - moment.retentionMs
         && !history.remembered.contains($0.id)
     }
     let disproved = tracker.disproved(
-      among: moment.isBlind ? [] : history.missing, in: facts.scope, at: moment)
+      among: moment.isBlind ? [] : history.missing, in: diagnosis.facts.scope, at: moment)
     return disproved.map { entry in
       let change = IncidentChange(disproved: entry, dispositions: dispositions, at: moment)
       return Update(replaced: [entry], change: change)

@@ -109,7 +109,7 @@ struct OperationFeed {
 
   private mutating func record(_ progress: OperationProgress, after before: ChangeTracker.Entry?) {
     let operation = progress.operation
-    let lead = Facts.Finding(
+    let lead = Facts.Finding.marker(
       subject: operation.subject, interval: Facts.Interval(from: progress.began))
     tracker.replace(
       [],

@@ -18,7 +18,7 @@ extension Incident {
   }
 
   /// The bug of Nacos behind the malfunction or, without one, behind the worst finding that has one.
-  package var bug: Facts.Finding.BugTexts? {
+  package var bug: KnownBug? {
     (malfunction
       ?? findings.borrowed.first {
         $0.bug != nil && $0.severity >= .warning && nodeProblems.isEmpty

@@ -5,6 +5,7 @@ import Primitives
 /// Completes an incident from its parts: its kind, subjects, tasks, severity and end.
 struct IncidentBuilder {
   let facts: Facts
+  let scope: Facts.Scope
   let tasks: [Diagnosis.Task]
   /// The indices in `tasks` by the id of their source.
   private let taskOrder: [String: [Int]]
@@ -17,6 +18,7 @@ struct IncidentBuilder {
   init(_ facts: Facts, tasks: [Diagnosis.Task]) {
     self.facts = facts
     self.tasks = tasks
+    scope = facts.scope
     taskOrder = Dictionary(grouping: tasks.indices) { tasks[$0].id }
   }
 
@@ -113,7 +115,7 @@ struct IncidentBuilder {
 
   /// True if the logs show the lists of several nodes, and of each that wrote any.
   private var showsAllLists: Bool {
-    let writers = facts.scope.writers
+    let writers = scope.writers
     return writers.count > 1 && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) }
   }
 
@@ -183,7 +185,7 @@ struct IncidentBuilder {
     if all.isEmpty { all = incident.findings.map(\.interval) }
     var interval = Facts.Interval(around: all)
     if !incident.isOver, incident.kind != .loggedError {
-      interval.to = facts.scope.shutdown ?? facts.scope.span.to ?? interval.to
+      interval.to = scope.shutdown ?? scope.span.to ?? interval.to
     }
     return interval
   }
@@ -197,4 +199,9 @@ extension Facts.NodeProblem {
     default: pod == nil && !isFromAnswers
     }
   }
+}
+
+extension Diagnosis {
+  /// Completes incidents that a live run has split or joined, because of what it announced earlier.
+  package var incidentBuilder: IncidentBuilder { IncidentBuilder(facts, tasks: tasks) }
 }

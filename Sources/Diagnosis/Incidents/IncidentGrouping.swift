@@ -6,11 +6,11 @@ import Primitives
 ///
 /// Every task ends up in exactly one of them. Ordinary operations and notices that need no action are in neither,
 /// unless they are related to an incident.
-package struct IncidentGrouping {
-  package private(set) var incidents: [Incident] = []
-  package private(set) var standingRisks = StandingRisks()
+struct IncidentGrouping {
+  private(set) var incidents: [Incident] = []
+  private(set) var standingRisks = StandingRisks()
   private let builder: IncidentBuilder
-  private var scope: Facts.Scope { builder.facts.scope }
+  private var scope: Facts.Scope { builder.scope }
 
   /// The number of outages with failed calls from which similar ones are one incident.
   private static let manyOutages = 3
@@ -18,12 +18,11 @@ package struct IncidentGrouping {
   private static let manyProblems = 9
 
   /// One incident for each time that something happened, however minor, in no particular order.
-  package let occurrences: [Incident]
-  package var numbers: IncidentNumbers { scope.incidentNumbers ?? IncidentNumbers(incidents) }
+  let occurrences: [Incident]
+  var numbers: IncidentNumbers { scope.incidentNumbers ?? IncidentNumbers(incidents) }
 
-  package init(_ facts: Facts) { self.init(facts, tasks: facts.tasks) }
 
-  package init(_ facts: Facts, tasks: [Diagnosis.Task]) {
+  init(_ facts: Facts, tasks: [Diagnosis.Task]) {
     builder = IncidentBuilder(facts, tasks: tasks)
     occurrences = builder.occurrences
     var assigned: Set<Int> = []

@@ -141,3 +141,8 @@ extension TimelineChart {
     return best
   }
 }
+
+package struct AxisTick: Sendable, Equatable {
+  package var at: Int64
+  package var label: RichText
+}

@@ -239,7 +239,7 @@ extension JSONWriter {
   /// Writes a time, given in ms since the epoch, in RFC 3339 format.
   mutating func member(_ name: String, at moment: Int64?) {
     key(name)
-    guard let moment, TimeFormatter.years.contains(moment) else { return null() }
+    guard let moment, RFC3339.years.contains(moment) else { return null() }
     separate()
     bytes.append(UInt8(ascii: "\""))
     RFC3339.append(moment, to: &bytes)
@@ -283,30 +283,9 @@ extension JSONWriter {
     }
   }
 
-  mutating func member(_ name: String, _ interval: Facts.Interval?) {
-    object(name, interval) { $0.interval($1) }
-  }
 
-  /// Writes the members `from` and `to`, with null for an unbounded end.
-  mutating func interval(_ interval: Facts.Interval) {
-    member("from", at: interval.from)
-    member("to", at: interval.to)
-  }
 
-  mutating func member(_ name: String, _ subject: Facts.Subject) {
-    object(name, subject) { $0.subject($1) }
-  }
 
-  mutating func subject(_ subject: Facts.Subject) {
-    member("namespace", subject.namespace)
-    member("group", subject.group)
-    member("service", subject.service)
-    member("cluster", subject.cluster)
-    member("ip", subject.ip)
-    member("port", subject.port)
-    member("ephemeral", subject.ephemeral)
-    member("client", subject.client)
-  }
 
   /// Writes the counts as an object sorted by key.
   mutating func counts(_ name: String, _ counts: [String: some BinaryInteger]) {

@@ -2,20 +2,13 @@ import Primitives
 
 /// Composes the sentences about failed calls: how many failed, where the time went, and what to do.
 struct FailedCallsWording {
-  let facts: FailedCalls
-  /// The same calls, with names instead of ids.
   let calls: Facts.FailedCalls
-  let clock: NodeTimeFormatter
+  let details: Facts.FailedCalls.Details
 
-  /// Sets the finding's details, title, text and advice.
-  func apply(to finding: inout Facts.Finding) {
-    let steps = steps
-    finding.calls = calls
-    finding.title = Self.title(of: [calls])
-    finding.text = (history + limits).map(\.message).paragraph
-    finding.advice = steps.map(advice)
-    // Findings that need the same first step are folded.
-    finding.variant = steps[0].rawValue
+  private var clock: NodeTimeFormatter { NodeTimeFormatter(details.clock) }
+
+  var texts: ProblemTexts {
+    ProblemTexts(title: Self.title(of: [calls]), text: (history + limits).map(\.message).paragraph, advice: details.steps.map(advice))
   }
 
   /// The total of one or more entries, such as "45 calls from web to orders failed".
@@ -29,22 +22,19 @@ struct FailedCallsWording {
 
   // MARK: where the time went
 
-  private var hasEmptyList: Bool {
-    facts.failure == .noInstance || duration(of: .noInstance) != nil
-  }
-  private var hasServerLogs: Bool { !facts.missingLogs.contains(.servers) }
+  private var hasServerLogs: Bool { !details.missingLogs.contains(.servers) }
 
-  private func duration(of cause: FailedCalls.Cause) -> RoundedDuration? {
-    facts.stages.first { $0.cause == cause }.map { seconds($0.milliseconds) }
+  private func duration(of cause: Facts.FailedCalls.Cause) -> RoundedDuration? {
+    calls.stages.first { $0.cause == cause }.map { seconds($0.milliseconds) }
   }
 
   private var history: [WordingCalls] {
-    if hasEmptyList { return emptyList }
+    if details.hasEmptyList { return emptyList }
     guard duration(of: .stillRegistered) != nil else { return [removal] + delays }
     return [
       hasServerLogs ? .neverDropped(what: what) : .stayedInList(consumer: consumer, what: what)
     ]
-      + (facts.othersFailed == false ? [.onlyThisConsumer] : [])
+      + (details.othersFailed == false ? [.onlyThisConsumer] : [])
   }
 
   private var emptyList: [WordingCalls] {
@@ -59,7 +49,7 @@ struct FailedCallsWording {
   private var what: WordingCalls {
     let instance = calls.instanceLabel ?? WordingCalls.someInstance.message
     if let at = calls.stoppedAt { return .stopped(instance: instance, time: clock.second(at)) }
-    return switch facts.failure {
+    return switch details.failure {
     case .refused: .refused(instance: instance)
     case .unreachable: .unreachable(instance: instance)
     case .reset: .reset(instance: instance)
@@ -88,9 +78,9 @@ struct FailedCallsWording {
 
   /// The sentences on the slow stages between the nodes and the consumer's load balancer.
   private var delays: [WordingCalls] {
-    var waits = facts.stages.compactMap { cause, milliseconds -> WordingCalls? in
-      let duration = seconds(milliseconds)
-      return switch cause {
+    var waits = calls.stages.compactMap { stage -> WordingCalls? in
+      let duration = seconds(stage.milliseconds)
+      return switch stage.cause {
       case .nodeBehind: .nodeLagged(consumer: consumer, duration: duration, node: node)
       case .consumerDisconnected where calls.nodesDroppedAt != nil:
         .disconnected(consumer: consumer, duration: duration)
@@ -108,12 +98,12 @@ struct FailedCallsWording {
   /// The sentences on what the logs leave open, and which log would settle it.
   private var limits: [WordingCalls] {
     var notes: [WordingCalls] = []
-    if facts.missingLogs.contains(.consumerLists) {
+    if details.missingLogs.contains(.consumerLists) {
       notes.append(.needsLists(consumer: consumer))
-    } else if calls.instance == nil, !hasEmptyList {
+    } else if calls.instance == nil, !details.hasEmptyList {
       notes.append(.unnamed)
     }
-    if !hasServerLogs { notes.append(hasEmptyList ? .needsServersForEmpty : .needsServers) }
+    if !hasServerLogs { notes.append(details.hasEmptyList ? .needsServersForEmpty : .needsServers) }
     return notes
   }
 
@@ -126,56 +116,11 @@ struct FailedCallsWording {
 
   // MARK: advice
 
-  /// The steps to advise, beginning with that for the longest stage; never empty.
-  private var steps: [WordingCallAdvice] {
-    var steps = facts.stages.sorted { $0.milliseconds > $1.milliseconds }.flatMap {
-      self.steps(for: $0.cause)
-    }
-    let wasDropped = calls.droppedAt != nil || calls.nodesDroppedAt != nil
-    if steps.isEmpty {
-      steps = [hasEmptyList ? .keepOneUp : wasDropped ? .deregisterFirst : .checkBoth]
-    }
-    guard !hasEmptyList else { return steps }
-    if calls.instance == nil {
-      steps = steps.map { [.checkBoth, .checkNetwork].contains($0) ? .checkReach : $0 }
-    }
-    return steps + [retry] + (facts.missingLogs.contains(.provider) ? [.addProviderLog] : [])
-  }
 
-  private func steps(for cause: FailedCalls.Cause) -> [WordingCallAdvice] {
-    switch cause {
-    // A provider that neither logged its stop nor left its host to refuse connections had no time to deregister.
-    case .notNoticed:
-      [calls.stoppedAt != nil || facts.failure == .refused ? .deregisterFirst : .checkCrash]
-    case .nodeBehind: [.fixNode]
-    case .consumerDisconnected: [.checkWayToNacos]
-    case .balancerCache where facts.client == .dubbo: [.waitForDubbo]
-    case .balancerCache: [facts.usesRibbon ? .waitForRibbon : .waitForCache]
-    case .noInstance: [.keepOneUp]
-    case .stillRegistered: stepsForRegisteredInstance
-    }
-  }
 
-  private var stepsForRegisteredInstance: [WordingCallAdvice] {
-    if facts.othersFailed == false, calls.stoppedAt == nil { return [.checkNetwork] }
-    // A host that refuses connections is up, and would have closed a dead provider's connection to Nacos.
-    let mayBeSilent = facts.serversDoNotProbe && facts.failure != .refused
-    let isProvider = facts.othersFailed == true || calls.stoppedAt != nil
-    if isProvider { return [mayBeSilent ? .upgrade : .checkProvider] }
-    return [.checkBoth] + (mayBeSilent ? [.upgrade] : [])
-  }
 
-  private var retry: WordingCallAdvice {
-    switch facts.client {
-    case .dubbo: .retryDubbo
-    case .gateway: .retryGateway
-    case _ where facts.usesRibbon: .retryRibbon
-    case .webClient: .retryWebClient
-    case .feign, .restTemplate, .unknown: .retryBalancer
-    }
-  }
 
-  private func advice(_ step: WordingCallAdvice) -> Message {
+  private func advice(_ step: Facts.FailedCalls.Step) -> Message {
     var fields: [String: String] = [:]
     if let address = calls.instance?.unredacted, let colon = address.lastIndex(of: ":") {
       fields["ip"] = address[..<colon].filter { $0 != "[" && $0 != "]" }

@@ -4,11 +4,11 @@ import Primitives
 enum FailedRequestWording {
   /// The title; nil for an operation that nobody requests.
   static func title(
-    of kind: Operation.Kind, on subject: Message, node: Message, status: Int, variant: RuleVariant
+    of kind: Operation.Kind, on subject: Message, node: Message, status: Int, variant: String
   ) -> Message? {
     guard let action = action(kind, on: subject) else { return nil }
     let title: WordingFailedRequest =
-      switch variant {
+      switch RuleVariant(rawValue: variant) {
       case .main: .refused(action: action, node: node, status: status)
       case .gone, .legacy: .apiGone(action: action, node: node, status: status)
       case .hidden: .mayHaveFailed(action: action)

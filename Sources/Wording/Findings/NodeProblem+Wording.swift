@@ -1,7 +1,22 @@
 import Primitives
 
 extension Facts.NodeProblem {
-  private var templates: WordingNodeProblem? { wording.flatMap { .init(rawValue: $0.key) } }
+  private var wording: NodeProblemWording? {
+    guard case .observed(let details) = origin else { return nil }
+    return NodeProblemWording(details: details)
+  }
+
+  private var templates: WordingNodeProblem? { wording?.templates }
+  private var port: Int { wording?.details.problem.port ?? 0 }
+
+  /// The texts, which are made on each call; a stored report has its own.
+  package var texts: ProblemTexts { wording?.texts ?? ProblemTexts() }
+  package var title: Message { texts.title }
+  package var text: Message { texts.text }
+  package var advice: [Message] { texts.advice }
+
+  /// A shell command that repairs the problem.
+  var command: InputText? { wording?.details.resetPeers?.command }
 
   /// The doubt that a sentence around the title must add, given one of its own; none if the title says "probably" itself.
   func verdictOfSentence(atMost limit: Certainty = .proved) -> Certainty {
@@ -11,7 +26,7 @@ extension Facts.NodeProblem {
   /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
   var checkOfClientPort: Message? {
     kind == .clientsCut && !isFromAnswers
-      ? wording.map { WordingAction.checkClientPort(port: $0.port).message } : nil
+      ? WordingAction.checkClientPort(port: port).message : nil
   }
 
   /// True if these are only its own node or the two ends of its link, so that its own texts fit.
@@ -32,7 +47,7 @@ extension Facts.NodeProblem {
         }
       return ProblemTexts(title: title.message, advice: advice)
     }
-    return templates?.textsForMany(count: count, port: wording?.port ?? 0) ?? ProblemTexts()
+    return templates?.textsForMany(count: count, port: port) ?? ProblemTexts()
   }
 
   /// A key that is equal for problems that one title can describe, and empty if there is no such title.

@@ -16,7 +16,9 @@ struct PodOutageWording {
     outage.cause == .exited && !wasKilled && error?.severity == .critical ? error : nil
   }
 
-  var title: Message {
+  var texts: ProblemTexts { ProblemTexts(title: title, text: text, advice: advice) }
+
+  private var title: Message {
     let time = RichText(own: String(clock.time(outage.stoppedAt ?? outage.began).prefix(8)))
     let (code, isLoop) = (outage.exitCode, outage.isRepeated && !isOver)
     let what: WordingPod =
@@ -37,7 +39,7 @@ struct PodOutageWording {
     return (cause.map { WordingPod.withError(error: $0.title, what: what) } ?? what).message
   }
 
-  var text: Message {
+  private var text: Message {
     guard outage.stoppedAt != nil else {
       return (outage.cause == .created ? WordingPod.newPod : .notStarted).message
     }
@@ -55,7 +57,7 @@ struct PodOutageWording {
     return (parts.map(\.message) + [cause?.text].compactMap(\.self)).paragraph
   }
 
-  var advice: [Message] {
+  private var advice: [Message] {
     if let advice = cause?.advice, !advice.isEmpty { return advice }
     let (pod, container) = (outage.pod, outage.container)
     let step: WordingPod =
@@ -69,13 +71,16 @@ struct PodOutageWording {
       }
     return [AdviceFormatter.safe(step)]
   }
+}
 
+extension PodOutage {
   /// The row on the timeline of an incident.
   var event: WordingPod {
-    switch outage.cause {
+    let node = InputText(node)
+    return switch cause {
     case .created: .createdEvent(node: node)
     case .outOfMemory: .memoryEvent(node: node)
-    case .exited: .exitEvent(code: outage.exitCode, node: node)
+    case .exited: .exitEvent(code: exitCode, node: node)
     case .evicted: .evictionEvent(node: node)
     case .unschedulable, .initializing, .initFailed, .waiting: .waitEvent(node: node)
     }

@@ -6,10 +6,14 @@ extension ProblemTexts {
 
   /// The texts of a rule variant with sample values in the placeholders, for `rules show`.
   package init(exampleOf rule: Rule, _ variant: String) {
-    self.init(rule, variant) { name in
+    func sample(_ name: String) -> Message? {
       if RulePlaceholder(rawValue: name) == .removal { return WordingRemoval.unknown.message }
       let isDuration = Measure(rawValue: name)?.isDuration == true
       return isDuration ? WordingNote.sampleDuration.message : Message(Self.samples[name] ?? "…")
     }
+    let words = rule.descriptor.words(variant)
+    self.init(
+      title: Message(words.title, value: sample), text: Message(words.text, value: sample),
+      advice: words.advice.map { Message($0, value: sample) })
   }
 }

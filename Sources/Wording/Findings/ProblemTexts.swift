@@ -7,13 +7,29 @@ package struct ProblemTexts {
   package var advice: [Message] = []
   /// The title in the present tense, for a problem that continues.
   package var ongoingTitle: Message?
+
+  package init(
+    title: Message = Message(), text: Message = Message(), advice: [Message] = [], ongoingTitle: Message? = nil
+  ) {
+    self.title = title
+    self.text = text
+    self.advice = advice
+    self.ongoingTitle = ongoingTitle
+  }
 }
 
+
 extension ProblemTexts {
-  /// Fills the texts of a rule variant.
-  init(_ rule: Rule, _ variant: String, value: (String) -> Message?) {
-    let words = rule.descriptor.words(variant)
-    (title, text) = (Message(words.title, value: value), Message(words.text, value: value))
-    advice = words.advice.map { Message($0, value: value) }
+  /// The title for messages that show no text; for failed calls it also says where the time went.
+  package func headline(of finding: Facts.Finding) -> Message {
+    guard finding.calls != nil, !text.isEmpty else { return title }
+    return [WordingCalls.withStop(what: title).message, text].paragraph
+  }
+
+  /// The texts as they read for these servers.
+  func worded(isStandalone: Bool) -> Self {
+    Self(
+      title: title.worded(isStandalone: isStandalone), text: text.worded(isStandalone: isStandalone),
+      advice: advice.map { $0.worded(isStandalone: isStandalone) })
   }
 }

@@ -1,54 +1,34 @@
 import Primitives
 
-// Which message describes an issue, an unknown state or an operation.
-extension WordingIssue {
-  static func of(_ one: UnresolvedIssue, hasHost: Bool = true) -> Self {
-    switch one.reason {
-    case .failed where one.asked == .offline && !VersionFact.isGone(one.status): .offlineFailed
-    case .failed: VersionFact.isGone(one.status) ? .apiGone : .failed
-    case .withoutEffect: one.asked == .offline ? .offlineWithoutEffect : .removalWithoutEffect
-    case .heldTwice: .heldTwice
-    case .nothingRemoved: .nothingRemoved
-    case .neverArrived where one.asked == .write || one.subject.instance.isNone && !hasHost:
-      one.isCertain ? .clickNotApplied : .clickNotSeen
-    case .neverArrived where !one.isCertain: .changeNotSeen
-    case .neverArrived: one.asked == .offline ? .offlineNotApplied : .removalNotApplied
-    case .unknown where VersionFact.isGone(one.status): .apiGoneAndUnknown
-    case .unknown: one.status >= 400 ? .failedAndUnknown : .unknown
-    case .unnamed where one.isRetried: .clickRetried
-    case .unnamed where one.candidates.count > 1: .clickOnOneOf
-    case .unnamed where !one.candidates.isEmpty: .clickOnOne
-    case .unnamed: one.subject.service.isNone ? .click : .clickOnService
-    case .updated: .updated
-    case .otherKind: .otherKind
-    case .otherCluster: .otherCluster
-    case .twin: .twin
-    case .undone where one.isGuess && one.asked != .deregister: .maybeUndone
-    case .undone: one.asked == .deregister ? .deregistrationUndone : .undone
-    case .registeredAgain: one.asked == .delete ? .deletedAndBack : .registeredAgain
-    case .takenOffline: .takenOffline
-    case .deregistered: .deregistered
-    case .lost: .lost
-    case .vanished: .vanished
-    case .moved: .moved
+// Which message describes an unknown state or an operation.
+
+extension Facts.Timeline.Doubt: MessageArgument {
+  package var message: Message {
+    switch self {
+    case .wasDown: WordingDoubt.wasDown.message
+    case .stoodStill: WordingDoubt.stoodStill.message
+    case .sharedAddress: WordingDoubt.sharedAddress.message
+    case .notNamed: WordingDoubt.notNamed.message
+    case .onlySizes: WordingDoubt.onlySizes.message
+    case .heldTwice: WordingDoubt.heldTwice.message
+    case .noLog: OperationEffect.Reason.noLog.message
+    case .silent: OperationEffect.Reason.silent.message
+    case .noPush: OperationEffect.Reason.noPush.message
+    case .noList: WordingConsumer.noList.message
+    case .consumerStopped: WordingConsumer.stopped.message
     }
   }
 }
 
-extension ListingReason {
-  /// Explains in a chart why an instance's state on a node is unknown.
-  var chartText: Message {
+extension ClusterStatus.Reason: MessageArgument {
+  /// A whole sentence that names the node: why its state is unknown and which log would show it, or why it lags.
+  package var message: Message {
     switch self {
-    case .down: WordingDoubt.wasDown.message
-    case .paused, .slept: WordingDoubt.stoodStill.message
-    case .sharedAddress: WordingDoubt.sharedAddress.message
-    case .beforeLogs, .neverRegistered: WordingDoubt.notNamed.message
-    case .ambiguousList, .unnamedDeparture, .unidentifiedWrite: WordingDoubt.onlySizes.message
-    case .heldTwice: WordingDoubt.heldTwice.message
-    case .logsEnd, .notConnected, .noNamingLog, .logHole, .logsMissing, .changeNotLogged:
-      OperationEffect.Reason.noLog.message
-    case .missedPush: OperationEffect.Reason.silent.message
-    default: OperationEffect.Reason.noPush.message
+    case .logged(let reason, let writer, let since, let durationMs):
+      reason.message(duration: RoundedDuration(durationMs, wholeSeconds: true), node: writer, time: since.second)
+    case .notAsked(let namespace): WordingRegistry.notAsked(namespace: namespace).message
+    case .noList(let node): WordingList.noList(node: node).message
+    case .list(let doubt, let node, let source): doubt.message(node: node, source: source)
     }
   }
 }

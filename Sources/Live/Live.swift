@@ -1,0 +1,2 @@
+// Whoever follows a run needs its diagnosis too.
+@_exported import Diagnosis

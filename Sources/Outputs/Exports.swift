@@ -1,0 +1,2 @@
+// The outputs take a diagnosis and the options of its wording.
+@_exported import Wording

@@ -1,0 +1,60 @@
+package import Primitives
+
+extension FollowMessage {
+  /// A message as a chat gets it.
+  package struct Alert {
+    /// The incident as one finding, whose id is the same in all messages about it.
+    package var finding: Facts.Finding
+    /// Replaces the title of the finding; it is redacted, like the summary.
+    package var title: Bilingual
+    /// Nil if the summary has the next step, or none is due.
+    package var advice: Message?
+    package var change: FindingChange
+    package var summary: AlertSummary?
+    /// The time of the message in the nodes' zone.
+    package var time: String
+
+    /// The rule of the finding that stands for an all-clear.
+    package static let allClearRule = "all-clear"
+  }
+
+  /// The date of the time at the start of the line.
+  package var day: String? { TimeFormatter.day(at, of: source.diagnosis.facts) }
+
+  /// The message for a terminal or a file: a line that begins with the time, and indented details.
+  package func text(_ options: RenderOptions) -> String {
+    FollowMessageText(self, options).lines.map { $0 + "\n" }.joined()
+  }
+
+  /// The message for a chat; nil for operations, counts and the summary, which are only printed.
+  package func alert(_ options: RenderOptions) -> Alert? {
+    func both(_ word: (FollowMessageText) -> RichText) -> Bilingual {
+      Bilingual { language in
+        var options = options
+        options.language = language
+        return word(FollowMessageText(self, options)).plainText
+      }
+    }
+    let time = TimeFormatter.second(at, of: source.diagnosis.facts)
+    switch content {
+    case .operation, .foldedOperations, .routine, .summary: return nil
+    case .allClear(let severity):
+      let finding = Facts.Finding.marker(
+        id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,
+        interval: Facts.Interval(from: at), healed: true)
+      let title = Redactor(options).both(WordingFollow.allClear.message)
+      return Alert(finding: finding, title: title, change: .healed, time: time)
+    case .incident(let change, let id):
+      var alert = Alert(
+        finding: change.lead.representing(incident: id, severity: change.severity),
+        title: both { $0.chatTitle(of: change) }, change: change.kind.basic, time: time)
+      let summary = both { $0.summary(of: change) }
+      if !summary.isEmpty {
+        alert.summary = AlertSummary(incidentID: id, text: summary)
+      } else if change.hasAdvice {
+        alert.advice = change.lead.advice.first
+      }
+      return alert
+    }
+  }
+}
