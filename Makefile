@@ -81,7 +81,7 @@ compat: build
 
 # SIZE sets the size of the corpus, for example SIZE=1G.
 bench: build
-	@tools/Benchmarks/run.sh
+	@tools/benchmarks/run.sh
 
 # SUITES selects sections of Tests/accuracy/thresholds.toml.
 score: build

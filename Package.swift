@@ -27,10 +27,10 @@ if Context.environment["NACOSCOPE_STATIC"] != nil {
 var profileFlags: [String] = []
 #if compiler(>=6.3)
   profileFlags = [
-    "-Xfrontend", "-ir-profile-use=\(Context.packageDirectory)/tools/Benchmarks/hot.profdata",
+    "-Xfrontend", "-ir-profile-use=\(Context.packageDirectory)/tools/benchmarks/hot.profdata",
   ]
 #endif
-// tools/Benchmarks/profile.sh builds an instrumented executable. With the static runtime it would receive no arguments (Swift 6.3).
+// tools/benchmarks/profile.sh builds an instrumented executable. With the static runtime it would receive no arguments (Swift 6.3).
 let profilingRuntime = Context.environment["NACOSCOPE_COUNTING_RUNTIME"]
 if let profilingRuntime {
   profileFlags = ["-Xfrontend", "-ir-profile-generate"]

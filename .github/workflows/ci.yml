@@ -36,7 +36,7 @@ jobs:
       - run: .ci/run ${{ github.event_name != 'pull_request' && '--full' || '' }}
       - name: Compare the instruction counts with the previous release
         if: github.ref_type == 'tag'
-        run: tools/release/check-instructions <(tools/Benchmarks/instructions.sh)
+        run: tools/release/check-instructions <(tools/benchmarks/instructions.sh)
         shell: bash
         env:
           TOOL: .build/optimised/release/nacoscope

@@ -20,8 +20,8 @@ struct ReleaseCheckTests {
   @Test("a release needs a reason for over 10 % more instructions, and then sets the counts")
   func instructions() throws {
     let script = """
-      mkdir -p tools/release tools/Benchmarks && cp "$1" tools/release && git init -q
-      printf '# heading\\nbusy 10\\n' >tools/Benchmarks/instructions.threshold
+      mkdir -p tools/release tools/benchmarks && cp "$1" tools/release && git init -q
+      printf '# heading\\nbusy 10\\n' >tools/benchmarks/instructions.threshold
       commit() { git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m Release -m "$1"; }
       check() { echo "$1 instructions per byte" >counts; tools/release/check-instructions $2 counts >&2; printf $?; }
       commit ''; check 'busy: 10.9'; check 'busy: 11.1'

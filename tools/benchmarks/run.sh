@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Builds the optimised program and prints its speed and memory as markdown tables. See docs/benchmarks.md.
 #
-#   tools/Benchmarks/run.sh           prints the tables of that page
-#   tools/Benchmarks/run.sh --write   also updates the page
-#   tools/Benchmarks/run.sh --all     also runs the other benchmarks, except remote.py
+#   tools/benchmarks/run.sh           prints the tables of that page
+#   tools/benchmarks/run.sh --write   also updates the page
+#   tools/benchmarks/run.sh --all     also runs the other benchmarks, except remote.py
 #
 #   TOOL=PROGRAM       measures an existing build
 #   BASELINE=PROGRAM   another build to compare with
@@ -35,11 +35,11 @@ done
 # made SIZE: prints the path of that corpus. Generates it if it is missing or the generator has changed.
 made() {
   local at=.build/corpus/$1 by
-  by=$(cat tools/Benchmarks/grow.py tools/Benchmarks/cluster.py tools/Benchmarks/operations.py | sha256sum)
+  by=$(cat tools/benchmarks/grow.py tools/benchmarks/cluster.py tools/benchmarks/operations.py | sha256sum)
   if [ ! -f "$at/planted.json" ] || [ "$(cat "$at/made-by.json" 2>/dev/null)" != "$by" ]; then
     rm -rf "$at"
     echo "making $at" >&2
-    tools/Benchmarks/grow.py --size "$1" --out "$at" >&2
+    tools/benchmarks/grow.py --size "$1" --out "$at" >&2
     echo "$by" >"$at/made-by.json"
   fi
   echo "$at"
@@ -52,18 +52,18 @@ common=(--tool "$tool" --rounds "${ROUNDS:-3}")
 compared=("${common[@]}" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}")
 
 status=0
-tools/Benchmarks/day.py "${compared[@]}" --tenfold 2.5.1 --also busy "$corpus" || status=1
-tools/Benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
-tools/Benchmarks/weeks.py --tool "$tool" "${write[@]}" || status=1
-tools/Benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
+tools/benchmarks/day.py "${compared[@]}" --tenfold 2.5.1 --also busy "$corpus" || status=1
+tools/benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
+tools/benchmarks/weeks.py --tool "$tool" "${write[@]}" || status=1
+tools/benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
 if $all; then
-  for script in measure patterns commands; do "tools/Benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done
-  for script in growth consumers live; do "tools/Benchmarks/$script.py" "${common[@]}" || status=1; done
-  tools/Benchmarks/registry.py --tool "$tool" || status=1
+  for script in measure patterns commands; do "tools/benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done
+  for script in growth consumers live; do "tools/benchmarks/$script.py" "${common[@]}" || status=1; done
+  tools/benchmarks/registry.py --tool "$tool" || status=1
 fi
 # The figures count only if the report is correct.
 report=$(mktemp)
 trap 'rm -f "$report"' EXIT
 "$tool" "$corpus"/node* -q --fail-on never --format json -o "$report"
-tools/Benchmarks/planted.py "$corpus" "$report" || status=1
+tools/benchmarks/planted.py "$corpus" "$report" || status=1
 exit "$status"

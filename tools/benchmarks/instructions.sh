@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Instructions per byte of a whole analysis, counted by callgrind over a fixed corpus: a figure without noise.
 #
-#   tools/Benchmarks/instructions.sh [CORPUS…]    prints it, by default for every corpus; tools/release/check-instructions reads the output
+#   tools/benchmarks/instructions.sh [CORPUS…]    prints it, by default for every corpus; tools/release/check-instructions reads the output
 #
 #   2.5.1    two hours of deployments: pushes and operations
 #   3.0.3    half an hour: skipped debug lines and hidden writes
@@ -10,7 +10,7 @@
 #   busy     a minute and a half of 5,000 instances with the operations of a busy cluster
 #
 # Start-up (patterns, discovery) is counted apart, on the corpus's first lines: it does not grow with the input. The count sees no
-# cache misses; tools/Benchmarks/run.sh measures time. Needs valgrind, python3 and strip (binutils).
+# cache misses; tools/benchmarks/run.sh measures time. Needs valgrind, python3 and strip (binutils).
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -36,11 +36,11 @@ count() {
 status=0
 for kind in "${kinds[@]}"; do
   case $kind in
-    2.5.1) tools/Benchmarks/day.py --corpus "$kind" --hours 2 --generate "$work/corpus" ;;
-    3.0.3) tools/Benchmarks/day.py --corpus "$kind" --hours 0.5 --generate "$work/corpus" ;;
-    faults) tools/Benchmarks/day.py --corpus "$kind" --hours 1 --generate "$work/corpus" ;;
-    quiet) tools/Benchmarks/grow.py --size 10M --busy 0 --seed 1 --out "$work/corpus" ;;
-    busy) tools/Benchmarks/grow.py --size 40M --instances 5000 --clients 20000 --seed 1 --out "$work/corpus" ;;
+    2.5.1) tools/benchmarks/day.py --corpus "$kind" --hours 2 --generate "$work/corpus" ;;
+    3.0.3) tools/benchmarks/day.py --corpus "$kind" --hours 0.5 --generate "$work/corpus" ;;
+    faults) tools/benchmarks/day.py --corpus "$kind" --hours 1 --generate "$work/corpus" ;;
+    quiet) tools/benchmarks/grow.py --size 10M --busy 0 --seed 1 --out "$work/corpus" ;;
+    busy) tools/benchmarks/grow.py --size 40M --instances 5000 --clients 20000 --seed 1 --out "$work/corpus" ;;
     *) echo "unknown corpus $kind; see the top of $0" >&2; exit 2 ;;
   esac >/dev/null
   rm -f "$work/corpus/planted.json"
@@ -52,7 +52,7 @@ for kind in "${kinds[@]}"; do
   start=$(count "$work/start")
   whole=$(count "$work/corpus")
   bytes=$(find "$work/corpus" -type f -printf '%s\n' | awk '{ sum += $1 } END { print sum }')
-  threshold=$(awk -v name="$kind" '$1 == name { print $2 }' tools/Benchmarks/instructions.threshold)
+  threshold=$(awk -v name="$kind" '$1 == name { print $2 }' tools/benchmarks/instructions.threshold)
   rm -rf "$work/corpus" "$work/start"
   awk -v k="$kind" -v s="$start" -v w="$whole" -v b="$bytes" -v t="$threshold" 'BEGIN {
     per = (w - s) / b

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Grows a corpus of any size in the shape of a three-node Nacos 2.3.2 cluster at work, and says what it planted.
 
-    grow.py --size 1G --out /tmp/corpus                    from the cut in tools/Benchmarks/cut
+    grow.py --size 1G --out /tmp/corpus                    from the cut in tools/benchmarks/cut
     grow.py --size 256M --out D --from .build/accuracy/captures/2.3.2/healthy-load --seed 7
 
 Written: OUT/node1 … node3 with access, naming-server, protocol-distro, naming-distro, naming-event, naming-push and the small

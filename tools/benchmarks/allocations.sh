@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Allocations per record of the steady state: what is seen again must cost none.
 #
-#   tools/Benchmarks/allocations.sh           prints them
-#   tools/Benchmarks/allocations.sh --gate    fails when one is over what tools/Benchmarks/allocations.threshold says
+#   tools/benchmarks/allocations.sh           prints them
+#   tools/benchmarks/allocations.sh --gate    fails when one is over what tools/benchmarks/allocations.threshold says
 #
 # DHAT counts every malloc of the whole process, by who asked, over a corpus and over one that goes on for twice as long:
 # the same seed, the same instances and services. What the second costs more, divided by its additional records, is what a
@@ -24,7 +24,7 @@ strip --strip-debug "$work/tool"
 # Few instances, so that both corpora hold every heartbeat many times; no operations, which are new each time.
 small=6M large=12M
 for size in $small $large; do
-  tools/Benchmarks/grow.py --size $size --seed 1 --instances 500 --clients 2000 --services 50 --busy 0 --out "$work/$size" >/dev/null
+  tools/benchmarks/grow.py --size $size --seed 1 --instances 500 --clients 2000 --services 50 --busy 0 --out "$work/$size" >/dev/null
 done
 
 # counted SIZE LOG: the allocations, those before the event, and the records of one run, over all logs or that one of each
@@ -81,7 +81,7 @@ END
 status=0
 for log in access protocol-distro naming-distro naming-server naming-push all; do
   read -r -d '' a1 e1 n1 a2 e2 n2 < <(counted $small $log; counted $large $log; printf '\0') || true
-  read -r most first < <(awk -v name="$log" '$1 == name { print $2, $3 }' tools/Benchmarks/allocations.threshold)
+  read -r most first < <(awk -v name="$log" '$1 == name { print $2, $3 }' tools/benchmarks/allocations.threshold)
   awk -v name="$log" -v a=$((a2 - a1)) -v e=$((e2 - e1)) -v n=$((n2 - n1)) -v start="$e1" -v most="$most" -v first="$first" \
     -v gate="${1:-}" 'BEGIN {
     # At its start every extraction allocates: where none was seen, it was not looked at.
