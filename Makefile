@@ -1,4 +1,4 @@
-# make report    build without optimisation and analyse the example incident
+# make report    analyse the example incident; builds without optimisation unless the optimised program is up to date
 # make test      run all tests
 # make test-fast run all tests except the slow end-to-end ones
 # make score     compare the answers of the optimised program with what real clusters did
@@ -17,6 +17,7 @@ SHELL := /bin/bash
 .PHONY: report quick build dependencies test test-fast install uninstall static deb release patterns format lint compat bench score score-fast check-kubernetes clean
 
 tool := .build/release/nacoscope
+debug := .build/debug/nacoscope
 quick := .build/quick/release/nacoscope
 static := .build/static/release/nacoscope
 export PREFIX ?= /usr/local
@@ -24,12 +25,15 @@ export DESTDIR
 example := fixtures/long-running
 sources := Sources Tests Package.swift
 
-# `make build` replaces the copy of the debug build with the optimised program.
 # Build progress goes to stderr, so that stdout has only the report.
 report: dependencies
-	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
-	  || { tools/build/swift-debug build --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
-	@$(tool) $(example) --fail-on never
+	@if [ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ]; then \
+	  program=$(tool); \
+	else \
+	  tools/build/swift-debug build --product nacoscope >&2; \
+	  program=$(debug); \
+	fi; \
+	$$program $(example) --fail-on never
 
 quick: dependencies
 	@tools/build/swift-quick build --product nacoscope >&2
