@@ -138,7 +138,7 @@ let package = Package(
       linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
         + compressionLibraries),
 
-    // Generates tables, code and documentation from patterns/: `make patterns`.
+    // Generates tables, code and documentation from patterns/ and texts/: `make patterns`.
     .executableTarget(
       name: "generate-patterns",
       dependencies: ["Primitives", "Input", "Analysis", "Detectors"],

@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/alerts.yml. Do not edit.
+// Made by `make patterns` of texts/alerts.yml. Do not edit.
 // swift-format-ignore-file
 
 package import Outputs

@@ -2,7 +2,7 @@ package import Primitives
 
 /// The definition of all commands and options, which drives parsing, help and "did you mean" suggestions.
 ///
-/// The table of nacoscope is generated from patterns/words/command-line.yml.
+/// The table of nacoscope is generated from texts/command-line.yml.
 package struct CommandTable: Sendable {
   /// The name of the program, for usage lines.
   package var program = "nacoscope"

@@ -203,7 +203,7 @@ private struct PartialCommandLine {
 /// The completion script for each supported shell.
 ///
 /// Each script passes the command line to `help --complete` and shows the result (`Completion.text`). The scripts are
-/// in patterns/templates. The bash script rejoins words, because readline splits them at `=` and `:` and replaces only
+/// in tools/generate/templates. The bash script rejoins words, because readline splits them at `=` and `:` and replaces only
 /// the last part.
 package enum ShellCompletionScript: String, Sendable, CaseIterable {
   case bash, zsh, fish

@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/usage.yml. Do not edit.
+// Made by `make patterns` of texts/usage.yml. Do not edit.
 // swift-format-ignore-file
 
 import Primitives

@@ -1,4 +1,4 @@
-// Made by `make patterns` of the files under patterns/templates/. Do not edit.
+// Made by `make patterns` of the files under tools/generate/templates/. Do not edit.
 // swift-format-ignore-file
 
 extension ShellCompletionScript {

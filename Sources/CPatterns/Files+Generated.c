@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/templates/embedded.c.in. Do not edit.
+// Made by `make patterns` of tools/generate/templates/embedded.c.in. Do not edit.
 #include "CPatterns.h"
 
 #pragma clang diagnostic ignored "-Wc23-extensions"

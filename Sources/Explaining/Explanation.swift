@@ -82,7 +82,7 @@ package struct Explanation: Sendable {
 
 /// Describes what an event kind proves, what it does not prove, and which rules use it.
 ///
-/// The texts are in patterns/words/events.yml, based on the comments of `EventKind` and on docs/contributing/nacos.md.
+/// The texts are in texts/events.yml, based on the comments of `EventKind` and on docs/contributing/nacos.md.
 package struct EventMeaning: Sendable {
   /// The facts that such a log line establishes.
   package var proves: Bilingual

@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/requests.yml. Do not edit.
+// Made by `make patterns` of texts/requests.yml. Do not edit.
 // swift-format-ignore-file
 
 import Primitives

@@ -1,7 +1,7 @@
 import Analysis
 import Primitives
 
-/// Reads texts in both languages from a file of patterns/rules or patterns/words.
+/// Reads texts in both languages from a file under texts/.
 struct BilingualTextReader {
   let file: YamlFile
   /// Shared text fragments, which replace `{name}` in other texts.

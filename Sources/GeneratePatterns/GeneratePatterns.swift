@@ -3,7 +3,7 @@ import Glibc
 import Input
 import Primitives
 
-/// Generates sources and docs from the files under `patterns/`.
+/// Generates sources and docs from the files under `patterns/`, `texts/` and `tools/generate/templates/`.
 ///
 /// Run `make patterns` in the repository root. Up-to-date files are not rewritten, to avoid rebuilds.
 @main
@@ -62,7 +62,7 @@ struct GeneratedFile {
   let path: String
   let text: String
 
-  /// Returns all files generated from the sources under patterns/.
+  /// Returns all files generated from the patterns, texts and templates.
   ///
   /// `files` must return the names and contents of the files in a directory with a given suffix, sorted by name.
   /// - Throws: The first error in the sources, with its location.
@@ -70,8 +70,8 @@ struct GeneratedFile {
     of files: (_ directory: String, _ ending: String) throws -> [(name: String, text: String)]
   ) throws -> [GeneratedFile] {
     func template(_ name: String) throws -> String {
-      guard let file = try files("patterns/templates", "\(name).in").first else {
-        throw GenerationError(description: "patterns/templates: there is no '\(name).in'")
+      guard let file = try files("tools/generate/templates", "\(name).in").first else {
+        throw GenerationError(description: "tools/generate/templates: there is no '\(name).in'")
       }
       return file.text
     }
@@ -83,16 +83,18 @@ struct GeneratedFile {
       generated += try files("docs/contributing", page).map { try bugs.listed(in: $0, language) }
     }
     generated += try ruleFiles(
-      of: files("patterns/rules", ".yml").map(bugs.filling),
+      of: files("texts/rules", ".yml").map(bugs.filling),
       schemas: files("schema", "report-1.schema.json"))
-    let wordFiles = try files("patterns/words", ".yml").map(bugs.filling)
+    let wordFiles = try files("texts", ".yml").filter { !$0.name.hasPrefix("texts/rules/") }
+      .map(bugs.filling)
     return try generated + [scripts(template), standaloneWording(of: wordFiles)]
       + wordFiles.map(words)
-      + files("patterns/words", "causes.yml").map(reasons)
+      + files("texts", "causes.yml").map(reasons)
   }
 
   private static func scripts(_ template: (String) throws -> String) throws -> GeneratedFile {
-    var text = head("the files under patterns/templates/", "extension ShellCompletionScript {")
+    var text = head(
+      "the files under tools/generate/templates/", "extension ShellCompletionScript {")
     text += "  var script: String {\n    switch self {\n"
     for shell in ["bash", "zsh", "fish"] {
       text += "    case .\(shell): \(literal(try template("completion.\(shell)")))\n"
@@ -112,7 +114,7 @@ struct GeneratedFile {
   }
 }
 
-/// Generates docs/contributing/patterns.md and the pattern file schema from patterns/templates, the shipped patterns and the
+/// Generates docs/contributing/patterns.md and the pattern file schema from their templates, the shipped patterns and the
 /// vocabulary.
 enum PatternReference {
   /// Fills in the reference page and appends the number of files and patterns in each folder.

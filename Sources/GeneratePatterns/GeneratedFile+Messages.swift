@@ -64,7 +64,7 @@ extension GeneratedFile {
 
   /// Generates the table of the texts in reports that read differently for a standalone server.
   static func standaloneWording(of files: [(name: String, text: String)]) throws -> GeneratedFile {
-    let names = ["causes", "issues", "node-problems", "reports"].map { "patterns/words/\($0).yml" }
+    let names = ["causes", "issues", "node-problems", "reports"].map { "texts/\($0).yml" }
     var rows: [String] = []
     for file in files where names.contains(file.name) {
       let yaml = try YamlFile(name: file.name, text: file.text)
@@ -80,7 +80,7 @@ extension GeneratedFile {
     }
     return GeneratedFile(
       path: "Sources/Reports/StandaloneWording+Generated.swift",
-      text: head("the files under patterns/words/", "import Primitives\n\nenum StandaloneWording {")
+      text: head("the files under texts/", "import Primitives\n\nenum StandaloneWording {")
         + "  static let templates: [Bilingual: Bilingual] = [\(lines(rows))]\n}\n")
   }
 

@@ -28,7 +28,7 @@ extension GeneratedFile {
         }
       }
 
-      /// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
+      /// Selects one of a rule's alternative texts; texts/rules defines the meaning of each per rule.
       package enum RuleVariant: String, Sendable {
       \(rows(catalog.variants) { "  case `\($1)` = \(quoted($0))" })
       }
@@ -48,11 +48,11 @@ extension GeneratedFile {
       """
     return GeneratedFile(
       path: "Sources/Detectors/Rule+Generated.swift",
-      text: head("the files under patterns/rules/", "package import Primitives") + text)
+      text: head("the files under texts/rules/", "package import Primitives") + text)
   }
 
   private static func texts(of catalog: RuleCatalog) -> GeneratedFile {
-    var text = head("the files under patterns/rules/", "import Primitives\n\nextension RuleTexts {")
+    var text = head("the files under texts/rules/", "import Primitives\n\nextension RuleTexts {")
     text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule {\n"
     text += rows(catalog.rules) { "    case .\(RuleCatalog.camelCase($0)): \(literal(of: $1))" }
     return GeneratedFile(

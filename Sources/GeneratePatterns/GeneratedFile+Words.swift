@@ -4,7 +4,7 @@ import Primitives
 
 // Generates the Swift sources for the texts of causes, node problems, events, reports and messages.
 extension GeneratedFile {
-  /// Generates the enum of verdict reasons from patterns/words/causes.yml.
+  /// Generates the enum of verdict reasons from texts/causes.yml.
   static func reasons(of file: (name: String, text: String)) throws -> GeneratedFile {
     let reasons = try YamlFile(name: file.name, text: file.text).root["Because"]?.entries ?? []
     let opening =
@@ -14,35 +14,35 @@ extension GeneratedFile {
       text: head(file.name, opening) + reasons.map { "  case \($0.key)\n" }.joined() + "}\n")
   }
 
-  /// Generates the Swift source for one file in patterns/words.
+  /// Generates the Swift source for one file in texts/.
   static func words(of file: (name: String, text: String)) throws -> GeneratedFile {
     let yaml = try YamlFile(name: file.name, text: file.text)
     var reader = try BilingualTextReader(yaml, parts: yaml.root["parts"])
     // These words become a part of the advice of patterns.
-    reader.keepsDirectives = file.name == "patterns/words/patterns.yml"
+    reader.keepsDirectives = file.name == "texts/patterns.yml"
     let (primitives, rules) = (
       "import Primitives", "package import Analysis\npackage import Detectors"
     )
     switch file.name {
-    case "patterns/words/causes.yml":
+    case "texts/causes.yml":
       return try topics(reader, in: "Reports", rules, as: "WordingCauses")
-    case "patterns/words/reports.yml": return try topics(reader, in: "Reports", rules)
-    case "patterns/words/alerts.yml":
+    case "texts/reports.yml": return try topics(reader, in: "Reports", rules)
+    case "texts/alerts.yml":
       return try topics(reader, in: "Alerts", "package import Reports")
-    case "patterns/words/syntax.yml":
+    case "texts/syntax.yml":
       return try messages(reader, in: "Primitives", "", access: "package ")
-    case "patterns/words/patterns.yml":
+    case "texts/patterns.yml":
       return try messages(reader, in: "Analysis", "package " + primitives, access: "package ")
-    case "patterns/words/input.yml": return try messages(reader, in: "Input", primitives)
-    case "patterns/words/usage.yml": return try messages(reader, in: "Arguments", primitives)
-    case "patterns/words/commands.yml":
+    case "texts/input.yml": return try messages(reader, in: "Input", primitives)
+    case "texts/usage.yml": return try messages(reader, in: "Arguments", primitives)
+    case "texts/commands.yml":
       return try messages(reader, in: "nacoscope", "import Input\n" + primitives)
-    case "patterns/words/requests.yml": return try messages(reader, in: "Explaining", primitives)
-    case "patterns/words/receivers.yml": return try messages(reader, in: "Alerts", primitives)
-    case "patterns/words/command-line.yml": return try commandLine(reader)
-    case "patterns/words/node-problems.yml": return try problems(reader, as: "WordingNodeProblem")
-    case "patterns/words/issues.yml": return try problems(reader, as: "WordingIssue")
-    case "patterns/words/events.yml": return try events(reader)
+    case "texts/requests.yml": return try messages(reader, in: "Explaining", primitives)
+    case "texts/receivers.yml": return try messages(reader, in: "Alerts", primitives)
+    case "texts/command-line.yml": return try commandLine(reader)
+    case "texts/node-problems.yml": return try problems(reader, as: "WordingNodeProblem")
+    case "texts/issues.yml": return try problems(reader, as: "WordingIssue")
+    case "texts/events.yml": return try events(reader)
     default: throw GenerationError(description: "\(file.name): nothing is made of this file")
     }
   }
@@ -149,7 +149,7 @@ extension GeneratedFile {
     let root = reader.file.root
     try reader.file.check(root, EventKind.allCases.map(\.rawValue))
     var text = head(
-      "patterns/words/events.yml", "import Analysis\nimport Primitives\n\nextension EventMeaning {")
+      "texts/events.yml", "import Analysis\nimport Primitives\n\nextension EventMeaning {")
     text +=
       "  /// The meaning of an event kind; nil for kinds that no pattern produces.\n"
     text += "  static func words(of kind: EventKind) -> EventMeaning? {\n    switch kind {\n"

@@ -1,7 +1,7 @@
 import Detectors
 import Primitives
 
-/// The contents of the files under patterns/rules, whose keys docs/contributing/extending.md explains.
+/// The contents of the files under texts/rules, whose keys docs/contributing/extending.md explains.
 struct RuleCatalog {
   private(set) var rules: [String: RuleTexts] = [:]
   /// The name of each variant's case, by its raw value.

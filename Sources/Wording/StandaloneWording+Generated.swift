@@ -1,4 +1,4 @@
-// Made by `make patterns` of the files under patterns/words/. Do not edit.
+// Made by `make patterns` of the files under texts/. Do not edit.
 // swift-format-ignore-file
 
 import Primitives

@@ -176,7 +176,7 @@ struct MessageTests {
   @Test("every message exists in both languages with the same placeholders")
   func words() throws {
     let file = URL(
-      filePath: "../../patterns/words/alerts.yml", relativeTo: URL(filePath: #filePath))
+      filePath: "../../texts/alerts.yml", relativeTo: URL(filePath: #filePath))
     let texts = try String(contentsOf: file, encoding: .utf8)
     let pairs = texts.matches(of: /en: '(.+)',?\s+zh: '(.+)'/)
     #expect(pairs.count == texts.matches(of: /\n  \w+:/).count)

@@ -1,7 +1,7 @@
 package import Primitives
 
 // A report holds no finished sentence. A `Message` is a template with typed arguments, made by a function that is
-// generated from `patterns/words`. Whatever comes from the input is an `InputText`, which no output accepts and no
+// generated from `texts/`. Whatever comes from the input is an `InputText`, which no output accepts and no
 // `String` interpolates. An output's `Redactor` turns both into text, and its writer escapes that. `InputTextTests`
 // limits `unredacted` to code that parses or hashes, and `ReportFieldTests` fails on a new `String` field. The texts
 // of rules and patterns are filled by name, and checked when their file is read.
@@ -10,7 +10,7 @@ package import Primitives
 ///
 /// An output turns it into text, in its language and redacted.
 ///
-/// `make patterns` generates a function for each template of patterns/words. Equal messages give equal texts.
+/// `make patterns` generates a function for each template of texts/. Equal messages give equal texts.
 package struct Message: Sendable, Hashable, NeedsRedaction {
   package struct Argument: Sendable, Hashable {
     package var name: String

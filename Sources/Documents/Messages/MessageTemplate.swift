@@ -1,6 +1,6 @@
 package import Primitives
 
-/// The syntax of the texts under patterns/.
+/// The syntax of the texts under texts/ and patterns/.
 ///
 ///     {affected} refused {count} {count|request|requests}
 ///

@@ -3,15 +3,15 @@ import Testing
 
 @Suite("Texts use the words of the glossary")
 struct GlossaryTests {
-  @Test("a node lists an instance and applies a change", arguments: ["rules", "words"])
+  @Test("a node lists an instance and applies a change", arguments: ["texts", "texts/rules"])
   func nodesDoNotShow(_ folder: String) throws {
     // "The logs of {node} show" is correct.
     let wrong = try NSRegularExpression(
       pattern:
         #"(?<!of |of that |on |all )(\bnodes?|\{(node|to|from|affected)\}) (still )?show(s|ed)?\b"#
         + #"|\{affected\|shows|still shown|shown again"#)
-    let directory = Fixture.package.appendingPathComponent("patterns/\(folder)")
-    let names = Fixture.names(in: directory)
+    let directory = Fixture.package.appendingPathComponent(folder)
+    let names = Fixture.names(in: directory).filter { $0.hasSuffix(".yml") }
     #expect(!names.isEmpty)
     for name in names {
       let text = try String(contentsOf: directory.appendingPathComponent(name), encoding: .utf8)
