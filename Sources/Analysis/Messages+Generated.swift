@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/patterns.yml. Do not edit.
+// Made by `make patterns` of texts/patterns.yml. Do not edit.
 // swift-format-ignore-file
 
 package import Primitives

@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/causes.yml. Do not edit.
+// Made by `make patterns` of texts/causes.yml. Do not edit.
 // swift-format-ignore-file
 
 /// Why a cause has its verdict.

@@ -1,4 +1,4 @@
-// Made by `make patterns` of the files under patterns/rules/. Do not edit.
+// Made by `make patterns` of the files under texts/rules/. Do not edit.
 // swift-format-ignore-file
 
 package import Primitives
@@ -149,7 +149,7 @@ package enum Rule: String, CaseIterable, Sendable {
   }
 }
 
-/// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
+/// Selects one of a rule's alternative texts; texts/rules defines the meaning of each per rule.
 package enum RuleVariant: String, Sendable {
   case `main` = ""
   case `hidden` = "200"

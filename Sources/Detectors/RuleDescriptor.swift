@@ -1,7 +1,7 @@
 package import Analysis
 package import Primitives
 
-/// The metadata of a rule: its detector, topic, limits and texts from patterns/rules.
+/// The metadata of a rule: its detector, topic, limits and texts from texts/rules.
 ///
 /// Event dispatch, the order of findings in an incident, `rules show`, `explain` and the report schema all derive from
 /// these descriptors.
@@ -96,7 +96,7 @@ package struct RuleDescriptor: Sendable {
     -> RuleWords
   {
     guard var words = texts.words[variant] ?? texts.words[variants[0]] else {
-      preconditionFailure("patterns/rules has no words for the variant '\(variant)'")
+      preconditionFailure("texts/rules has no words for the variant '\(variant)'")
     }
     if words.title.contains(where: AdviceTemplate.hasDirective) {
       words.title = scope().explanation(words.title)
@@ -114,7 +114,7 @@ package struct RuleDescriptor: Sendable {
   package func words(of limit: RuleLimit) -> Bilingual { texts.limits[limit.key] ?? Bilingual("") }
 }
 
-/// A threshold of a rule that `--limit RULE.KEY=VALUE` overrides; patterns/rules describes it.
+/// A threshold of a rule that `--limit RULE.KEY=VALUE` overrides; texts/rules describes it.
 package struct RuleLimit: Sendable {
   package let key: String
   /// The default value.
@@ -133,7 +133,7 @@ package struct RuleLimit: Sendable {
   }
 }
 
-/// The user-facing texts of a rule, generated from patterns/rules into `RuleTexts+Generated.swift`.
+/// The user-facing texts of a rule, generated from texts/rules into `RuleTexts+Generated.swift`.
 package struct RuleTexts: Sendable {
   /// A one-sentence description of the rule, without placeholders.
   package var summary = Bilingual("")

@@ -1,4 +1,4 @@
-// Made by `make patterns` of the files under patterns/rules/. Do not edit.
+// Made by `make patterns` of the files under texts/rules/. Do not edit.
 // swift-format-ignore-file
 
 import Primitives

@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/input.yml. Do not edit.
+// Made by `make patterns` of texts/input.yml. Do not edit.
 // swift-format-ignore-file
 
 import Primitives

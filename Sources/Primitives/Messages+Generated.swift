@@ -1,4 +1,4 @@
-// Made by `make patterns` of patterns/words/syntax.yml. Do not edit.
+// Made by `make patterns` of texts/syntax.yml. Do not edit.
 // swift-format-ignore-file
 
 
