@@ -46,38 +46,3 @@ struct OperationProgress {
   var isWaiting: Bool { states.contains(.waiting) }
   var hasFailed: Bool { operation.status ?? 200 >= 400 }
 }
-
-extension Wording {
-  /// The operation without its time, as in "offline 10.0.15.1:8080 (wall-0): node1 ✓ node2 ✓ node3 waiting".
-  func line(_ progress: OperationProgress) -> RichText {
-    let operation = progress.operation
-    let action =
-      operation.setsZeroWeight
-      ? words(WordingFollow.zeroWeight) : words(operation.isOffline ? .offline : operation.kind)
-    var results: [RichText] = []
-    if progress.hasFailed {
-      let failure = words(WordingFollow.failed(status: operation.status ?? 0))
-      results.append(.toned(failure, .trouble))
-    }
-    if !progress.hasFailed || progress.states.contains(.applied) {
-      let nodes = zip(operation.effects, progress.states).map { effect, state -> RichText in
-        "\(words(effect.node)) \(mark(state, lateMs: effect.lag.map { lag in wrongListings(after: operation).first { $0.node == effect.node }?.milliseconds ?? lag.milliseconds }))"
-      }
-      results.append(nodes.joined(separator: " "))
-    }
-    return "\(action) \(instanceName(operation.subject))\(words.colon)"
-      + results.joined(separator: words.semicolon)
-  }
-
-  private func mark(_ state: OperationProgress.NodeState, lateMs: Int64?) -> RichText {
-    switch state {
-    case .applied:
-      guard let lateMs else { return .toned("✓", .shown) }
-      let time = RoundedDuration(lateMs, wholeSeconds: true)
-      return .toned(words(WordingFollow.appliedLate(time: time)), .warning)
-    case .waiting: return .toned(words(WordingFollow.waiting), .warning)
-    case .missed: return .toned("✗", .trouble)
-    case .unknown: return .toned("?", .faint)
-    }
-  }
-}

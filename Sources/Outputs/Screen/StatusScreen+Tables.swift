@@ -51,12 +51,13 @@ extension StatusScreen {
     let rows = nodeNames(context).map { nodeRow($0, connections[$0], context, width: writer.width) }
     let titles: [WordingScreen] = [.node, .connection, .lastLine, .syncDelay, .copyTime]
     let members = Dictionary(firstOf: wording.facts.members.map { ($0.node, $0) })
-    let columns = sections.memberTable == nil ? [] : sections.memberColumns
+    let columns = MemberTable(sections).table == nil ? [] : MemberTable(sections).columns
     let ofMembers =
       [columns.map { words($0.title) }]
       + nodeNames(context).map { name in columns.map { members[name].flatMap($0.cell) ?? "–" } }
     // The last columns are dropped first, and answers have no lines or delays.
-    let place = sections.areMembersWell && wording.facts.input != .answers ? titles.count : 2
+    let place =
+      wording.facts.areMembersWell && wording.facts.input != .answers ? titles.count : 2
     let cells = zip([titles.map { words($0) }] + rows.map(\.cells), ofMembers).map {
       Array($0.prefix(place)) + $1 + $0.dropFirst(place)
     }

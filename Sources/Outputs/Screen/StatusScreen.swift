@@ -263,13 +263,14 @@ package struct StatusScreen {
   private func line(_ progress: OperationProgress, width: Int) -> RichText {
     var operation = progress.operation
     let start = RichText.toned(operation.began.map(shortTime) ?? "–", .faint) + " "
-    let line = start + wording.line(progress)
+    let line = start + OperationProgressLine(wording).line(progress)
     guard TextColumns.width(line.plainText) > width else { return line }
     let ranked = zip(operation.effects, progress.states).map { effect, state in
       (effect: effect, rank: state == .waiting || state == .missed ? 0 : effect.lag != nil ? 1 : 2)
     }
     operation.effects = ranked.sorted { $0.rank < $1.rank }.map(\.effect)
     return start
-      + wording.line(OperationProgress(operation, now: wording.facts.span.to) ?? progress)
+      + OperationProgressLine(wording).line(
+        OperationProgress(operation, now: wording.facts.span.to) ?? progress)
   }
 }

@@ -21,6 +21,6 @@ extension HTMLReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ facts: Facts, _ options: RenderOptions = .init()) -> String {
-    render(Wording(facts, options).page(), options)
+    render(PageBuilder(Wording(facts, options)).page(), options)
   }
 }

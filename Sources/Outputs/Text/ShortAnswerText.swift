@@ -20,11 +20,11 @@ package enum ShortAnswerText {
     let answer = answer(wording, lead: lead)
     let omitsTask =
       !options.showsAll && answer.parts.contains { $0.hasTasks && $0.entries.count > maxEntries }
-    let chart = omitsTask ? nil : wording.worstInstanceChart(of: lead?.incident)
-
+    let chart =
+      omitsTask ? nil : IncidentChartBuilder(wording).worstInstanceChart(of: lead?.incident)
+    let reach = ReachTable(wording)
     let table = lead.flatMap {
-      wording.needsReachTable($0.incident)
-        ? wording.reachTable(of: $0.incident) : nil
+      reach.isNeeded(for: $0.incident) ? reach.table(of: $0.incident) : nil
     }
     let blocks = [table.map(DocumentBlock.table), chart.map(DocumentBlock.picture)].compactMap(
       \.self)

@@ -137,7 +137,7 @@ package enum TraceReport {
     // Skip grouping the parts that are not drawn.
     (drawn.evidence, drawn.findings, drawn.omittedCounts) = ([], [], [:])
     let wording = Wording(drawn, options)
-    return wording.chart(of: wording.facts.timelines)
+    return ChartBuilder(wording).chart(of: wording.facts.timelines)
   }
 
   /// The maximum number of summary lines above the table; `maxSteps` limits the state changes per line.

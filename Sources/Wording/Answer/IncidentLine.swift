@@ -66,7 +66,7 @@ extension IncidentSummaryBuilder {
   private var titleOfErrors: RichText? {
     guard incident.kind == .loggedError, let main = incident.mainFinding else { return nil }
     let others = incident.findings.borrowed.filter { $0.isSameKind(as: main) && $0.id != main.id }
-    return wording.title(ofSimilar: [main] + others)
+    return SimilarFindingsWording(wording).title(ofSimilar: [main] + others)
   }
 
   fileprivate var causeAndHarm: RichText {

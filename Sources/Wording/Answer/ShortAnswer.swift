@@ -109,10 +109,10 @@ struct ShortAnswer {
     verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
     incidents = contents.incidentCount(after: verdict)
     scope =
-      wording.scope() + contents.unfinishedStarts() + contents.lastStarts()
+      ScopeNotes(wording).sentences() + contents.unfinishedStarts() + contents.lastStarts()
       + contents.commonCause() + contents.lives() + contents.presentStates()
       + contents.leadingConsumerLines()
-    caveats = contents.unshown(verdict) + wording.skippedErrors()
+    caveats = contents.unshown(verdict) + ScopeNotes(wording).skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),
       AnswerSection(title: .toCheck, entries: toCheck),
@@ -139,13 +139,11 @@ extension ShortAnswer.Entry {
   }
 
   func paragraph(_ words: Localizer) -> RichText { lines(words).joined(separator: words.gap) }
-}
 
-extension Wording {
-  /// An entry of the answer with its time and the lines that prove it.
-  func render(_ entry: ShortAnswer.Entry) -> RichText {
-    let says = entry.paragraph(words)
-    let proof = links(entry.evidence, limit: 2)
-    return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
+  /// The entry with its time and the lines that prove it.
+  func listItem(_ wording: Wording) -> RichText {
+    let proof = wording.links(evidence, limit: 2)
+    return [time.map { .strong($0) } ?? RichText(), paragraph(wording.words), proof]
+      .joined(separator: " ")
   }
 }

@@ -71,7 +71,10 @@ extension ShortAnswerBuilder {
     let advice = isRecent(all) && facts.lastStarts.isEmpty && !isTask ? alike[0].advice : []
     return Entry(
       at: all.from ?? 0, time: clock.span(all),
-      statements: [Statement(.harm, title(of: alike, then: sections.pauses(in: errors)))]
+      statements: [
+        Statement(
+          .harm, title(of: alike, then: SimilarFindingsWording(sections).pauses(in: errors)))
+      ]
         + first(.action, of: advice),
       weight: isSevere && isRecent(all) ? .outage : isSevere || isRecent(all) ? .fault : .context,
       // Rank Nacos errors above other errors of the same day.

@@ -26,7 +26,10 @@ extension ShortAnswerBuilder {
     guard let main = alike.max(by: { size($0) < size($1) }) else { return nil }
     let calls = alike.compactMap(\.calls)
     let title = sections.asSentence(wording.localized(FailedCallsWording.title(of: calls)))
-    let history = [wording.localized(main.text), sections.otherInstances(in: calls, than: main)]
+    let history = [
+      wording.localized(main.text),
+      SimilarFindingsWording(sections).otherInstances(in: calls, than: main),
+    ]
     // The summary opens with the total of its incident.
     let isCounted =
       lead?.incident.findings.count { $0.calls != nil } == alike.count

@@ -33,17 +33,18 @@ extension ShortAnswerBuilder {
       // Ongoing problems all report the same missing instances.
       let blocking = group.all.filter { !$0.missingInstances.isEmpty }.prefix(1)
       var effects = selection.selecting(
-        blocking.flatMap { sections.missingInstances(.impact, during: $0) })
+        blocking.flatMap { StatementBuilder(sections).missingInstances(.impact, during: $0) })
       let caused = consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames)
       effects += caused.map {
-        Statement(.impact, title(of: $0, then: sections.recovery(from: $0)))
+        Statement(.impact, title(of: $0, then: DropWording(sections).recovery(from: $0)))
       }
       // The operator of a single server already knows about its restarts.
       let isRoutine =
         facts.nodes.count == 1 && group.first.kind == .down && effects.isEmpty
         && group.first.pod == nil
       let problem = task(
-        sections.asSentence(describe(group)), areOver ? [] : sections.advice(group))
+        sections.asSentence(describe(group)),
+        areOver ? [] : ProblemGroupWording(sections).advice(group))
       return Entry(
         at: group.first.interval.from ?? 0,
         time: sections.period(group.all.faultInterval, isOver: areOver),
@@ -75,7 +76,9 @@ extension ShortAnswerBuilder {
     return groups.map { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
-        statements: [Statement(.harm, title(of: alike, then: sections.recovery(from: alike)))],
+        statements: [
+          Statement(.harm, title(of: alike, then: DropWording(sections).recovery(from: alike)))
+        ],
         isFailedRequest: alike[0].matches(.operationFailed),
         failedOperations: failedOperation(alike),
         evidence: alike[0].evidence)
@@ -91,10 +94,10 @@ extension ShortAnswerBuilder {
 
   /// The title of a group of node problems, with the nodes or times if there are several.
   private func describe(_ group: NodeProblemGroup) -> RichText {
-    let title = sections.title(group)
+    let title = ProblemGroupWording(sections).title(group)
     if group.isFolded {
       return group.names.count == 1
-        ? title : title + words.colon + sections.abbreviatedNames(of: group)
+        ? title : title + words.colon + ProblemGroupWording(sections).abbreviatedNames(of: group)
     }
     guard group.all.count > 1 else { return title }
     // Restarts of a single node are not a rolling restart.
@@ -134,7 +137,9 @@ extension ShortAnswerBuilder {
           hasAdviceLine && isResolvedByRestart(alike)
           || taskKinds.contains(.finding(kind: first.kind))
         let advice = isRecent(all) && !isKnown ? first.advice : []
-        let said = title(of: alike, then: hasAdviceLine ? sections.pauses(in: alike) : RichText())
+        let said = title(
+          of: alike,
+          then: hasAdviceLine ? SimilarFindingsWording(sections).pauses(in: alike) : RichText())
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all),
           statements: [Statement(.harm, said)]
@@ -145,7 +150,8 @@ extension ShortAnswerBuilder {
       var lines = [Statement(.harm, title(of: alike, then: outcome(alike)))]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
-        !first.matches(.operationFailed), let says = sections.sentence(facts.operations[place])
+        !first.matches(.operationFailed),
+        let says = OperationWording(sections).sentence(facts.operations[place])
       {
         lines = [Statement(.harm, says), Statement(.impact, lines[0].text)]
         at = facts.operations[place].began ?? at
@@ -185,7 +191,8 @@ extension ShortAnswerBuilder {
   /// A sentence on whether dropped instances or empty services came back; empty for other findings.
   private func outcome(_ alike: [Facts.Finding]) -> RichText {
     alike.contains { $0.isEmptyService && $0.healed != true }
-      ? words(WordingAnswer.mayBeBack(count: alike.count)) : sections.recovery(from: alike)
+      ? words(WordingAnswer.mayBeBack(count: alike.count))
+      : DropWording(sections).recovery(from: alike)
   }
 
   /// The interval that covers all the findings.
@@ -258,7 +265,9 @@ extension ShortAnswerBuilder {
       // Applications log many minor errors of their own.
       let isWeighty = isSeen && facts.input.logs != .applications
       let advice = isAsked || isWeighty && first.isOngoing ? first.advice : []
-      let says = title(of: alike, then: outcome(alike), isSeen ? sections.pauses(in: alike) : "")
+      let says = title(
+        of: alike, then: outcome(alike),
+        isSeen ? SimilarFindingsWording(sections).pauses(in: alike) : "")
       return Entry(
         at: first.interval.from ?? 0,
         time: isSeen && first.isOngoing ? since(first.interval.from) : time(of: alike),
@@ -318,7 +327,7 @@ extension ShortAnswerBuilder {
   }
 
   func entry(_ operation: Facts.Operation, _ weight: Entry.Importance) -> Entry? {
-    guard let says = sections.sentence(operation) else { return nil }
+    guard let says = OperationWording(sections).sentence(operation) else { return nil }
     let at = operation.began
     return Entry(
       at: at ?? 0, time: time(at), statements: [Statement(.harm, says)], weight: weight,

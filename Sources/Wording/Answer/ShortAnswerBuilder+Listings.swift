@@ -25,7 +25,7 @@ extension ShortAnswerBuilder {
       }
       let missing = incident.harm.of(.missing)
       if !missing.instances.allSatisfy(isDescribed) {
-        entries.append(entry(sections.sentence(on: missing), missing.rows))
+        entries.append(entry(HarmWording(sections).sentence(on: missing), missing.rows))
       }
     }
     let others = selection.remaining(operations).filter {
@@ -54,7 +54,7 @@ extension ShortAnswerBuilder {
     let first =
       stale.isEmpty
       ? RichText() : entry(ofStale: stale).paragraph(words)
-    return [first, sections.sentence(on: Harm(missing))].joined(separator: words.gap)
+    return [first, HarmWording(sections).sentence(on: Harm(missing))].joined(separator: words.gap)
   }
 
   /// A request that failed or was undone has the entry of its finding instead.

@@ -35,7 +35,7 @@ extension ShortAnswerBuilder {
       return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
     }
     if let stale = staleListVerdict() { return stale }
-    let quiet = sections.quiet()
+    let quiet = QuietVerdict(sections).verdict
     let unseen = askedTimelines.flatMap(\.nodesNotShown)
     if !unseen.isEmpty, quiet.state != .unknown {
       return .init(
@@ -56,7 +56,7 @@ extension ShortAnswerBuilder {
     guard facts.input.isHistory else { return RichText() }
     let all = sections.incidents
     guard !all.isEmpty else {
-      let isComplete = verdict.state != .well && sections.quiet().state == .well
+      let isComplete = verdict.state != .well && QuietVerdict(sections).verdict.state == .well
       return isComplete ? words(WordingVerdict.noIncident) : RichText()
     }
     let open = all.filter { !$0.isOver }
@@ -149,7 +149,7 @@ extension ShortAnswerBuilder {
         !selection.has(.step(for: one.first.id)) && isRecent(one.interval)
           && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
       }
-      .compactMap { sections.advice($0).first }
+      .compactMap { ProblemGroupWording(sections).advice($0).first }
     let step = advised.first.map {
       words(WordingVerdict.againstRepeat(step: wording.words.clause($0)))
     }

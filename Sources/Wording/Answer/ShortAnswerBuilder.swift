@@ -139,7 +139,7 @@ struct ShortAnswerBuilder {
       return wording.tasks.isEmpty && facts.leavesRaftUnproved
         ? [words(WordingRegistry.raftUnproved)] : []
     }
-    let isLimited = verdict.state == .unknown && !wording.skippedErrors().isEmpty
+    let isLimited = verdict.state == .unknown && !ScopeNotes(wording).skippedErrors().isEmpty
     let isClear = [.well, .over].contains(verdict.state) || isLimited && facts.input.hasRecords
     guard isClear, facts.input.logs != .applications else { return [] }
     let logs = facts.nodes.flatMap(\.logs)
@@ -270,7 +270,8 @@ struct ShortAnswerBuilder {
 
   /// The title of the first finding with the subjects of the similar ones, and any further sentences.
   func title(of alike: [Facts.Finding], then more: RichText...) -> RichText {
-    ([wording.asSentence(wording.title(ofSimilar: alike))] + more).joined(separator: words.gap)
+    ([wording.asSentence(SimilarFindingsWording(wording).title(ofSimilar: alike))] + more).joined(
+      separator: words.gap)
   }
 
   /// The formatted time, or nil if it is unknown.

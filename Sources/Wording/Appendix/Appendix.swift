@@ -7,20 +7,23 @@ struct Appendix {
 
   /// Only what was not read or could not be judged, without which a reader would trust the report too much.
   init(unreadOf wording: Wording) {
+    let input = InputAppendix(wording)
     let blocks =
-      wording.inputProblems() + wording.notEvaluable() + wording.skipped() + wording.unmatched()
+      input.inputProblems() + input.notEvaluable() + input.skipped() + input.unmatched()
     parts = [.part(wording.words(WordingHeading.notRead), level: 3, blocks)]
   }
 
   init(_ wording: Wording) {
-    let input = [
-      wording.inputProblems(), wording.notEvaluable(), wording.coverage(), wording.skipped(),
-      wording.late(), wording.clocks(), wording.unmatched(), wording.harmless(),
+    let input = InputAppendix(wording)
+    let account = [
+      input.inputProblems(), input.notEvaluable(), input.coverage(), input.skipped(),
+      input.late(), input.clocks(), input.unmatched(), input.harmless(),
     ]
     let topics: [(WordingHeading, [DocumentBlock])] = [
-      (.findings, wording.findingDetails()), (.operations, wording.operations()),
-      (.sync, SyncDelay(wording).blocks), (.input, input.flatMap(\.self)),
-      (.reproduce, wording.reproduce()),
+      (.findings, FindingsAppendix(wording).blocks()),
+      (.operations, OperationsAppendix(wording).blocks()),
+      (.sync, SyncDelay(wording).blocks), (.input, account.flatMap(\.self)),
+      (.reproduce, input.reproduce()),
     ]
     parts = topics.filter { !$1.isEmpty }.map { .part(wording.words($0), level: 3, $1) }
   }

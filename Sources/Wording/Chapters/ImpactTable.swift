@@ -40,7 +40,9 @@ struct ImpactTable {
 
   private func cell(_ harm: Harm, isCounted: Bool = true) -> RichText {
     guard !harm.isEmpty else { return RichText() }
-    let (nodes, time) = (wording.place(of: harm), wording.duration(of: harm))
+    let (nodes, time) = (
+      HarmWording(wording).place(of: harm), HarmWording(wording).duration(of: harm)
+    )
     guard isCounted else { return words(WordingImpactTable.emptyCell(nodes: nodes, time: time)) }
     let addresses = harm.isWidespread ? [] : harm.instances.compactMap { $0[0].subject.address }
     let isNamed = addresses.count == harm.instanceCount

@@ -64,16 +64,19 @@ struct IncidentChapter {
 
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
   func parts(level: Int, _ detail: Detail) -> [DocumentBlock] {
-    let statements = wording.statements(of: incident)
+    let builder = StatementBuilder(wording)
+    let statements = builder.statements(of: incident)
     func list(_ role: Statement.Role) -> [DocumentBlock] {
-      let items = wording.items(role, of: statements)
+      let items = builder.items(role, of: statements)
       return items.isEmpty ? [] : [.list(items)]
     }
     let table = ImpactTable(harm: incident.harm, wording: wording).blocks(
       maxRows: detail.maxServices)
-    let chart: [DocumentBlock] = detail.hasChart ? wording.chart(of: incident) : []
-    let reach = detail.hasReach ? wording.reachTable(of: incident).map(DocumentBlock.table) : nil
-    let followUp = wording.items(.action, of: statements)
+    let chart: [DocumentBlock] =
+      detail.hasChart ? IncidentChartBuilder(wording).chart(of: incident) : []
+    let reach =
+      detail.hasReach ? ReachTable(wording).table(of: incident).map(DocumentBlock.table) : nil
+    let followUp = builder.items(.action, of: statements)
     let parts: [(WordingHeading, [DocumentBlock])] = [
       (.summary, [.paragraph(wording.paragraph(statements.filter { $0.role <= .step }))]),
       (.impact, table + list(.impact) + chart),

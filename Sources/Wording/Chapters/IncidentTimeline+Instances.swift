@@ -17,7 +17,7 @@ extension IncidentTimeline {
   func instanceMilestones() -> [Milestone] {
     guard incident.host == nil else { return [] }
     let main = incident.operations.first
-    let history = sections.instanceHistories(of: incident).first { history in
+    let history = wording.facts.instanceHistories(of: incident).first { history in
       main?.guess.subject.isSame(as: history.subject) ?? incident.harm.isEmpty
     }
     var rows: [Milestone] = []
@@ -213,7 +213,7 @@ extension IncidentTimeline {
   }
 
   private func inferredNodes() -> RichText {
-    let nodes = incident.operations.first.map(sections.inferredNodes) ?? []
+    let nodes = incident.operations.first.map(wording.facts.inferredNodes) ?? []
     guard !nodes.isEmpty else { return RichText() }
     return words.comma + words(WordingMilestone.inferred(nodes: sections.enumeration(nodes)))
   }

@@ -13,10 +13,7 @@ extension IncidentTimeline {
       let (count, name, isStale) = (
         harm.instanceCount, sections.instanceName(first.subject), first.kind == .stale
       )
-      let simultaneous = harm.rows.borrowed.filter {
-        $0.subject == first.subject && $0.from - first.from <= Tolerance.usualSync
-      }
-      let nodes = sections.place(of: Harm(simultaneous))
+      let nodes = HarmWording(sections).place(of: harm.beginning(with: first))
       var begin: WordingMilestone =
         isStale
         ? .becomesStale(instance: name, nodes: nodes) : .goesMissing(instance: name, nodes: nodes)

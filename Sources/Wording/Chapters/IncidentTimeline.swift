@@ -109,9 +109,8 @@ struct IncidentTimeline {
 
   /// What was done about a problem before it ended.
   private func repairs(of problem: Facts.NodeProblem) -> [Milestone] {
-    let opened = problem.repairedAt.flatMap { problem.end - $0 > Tolerance.usualSync ? $0 : nil }
     let removal = WordingMilestone.removedFromMembers(nodes: wording.enumeration(problem.nodes))
-    return milestone(at: opened, .essential, words(WordingMilestone.portOpens))
+    return milestone(at: problem.separateRepairTime, .essential, words(WordingMilestone.portOpens))
       + milestone(at: problem.removedAt, .essential, series: "removal", words(removal))
   }
 
@@ -171,9 +170,7 @@ struct IncidentTimeline {
       rows += milestone(
         at: last, .essential, words(WordingMilestone.lastCall(count: count, services: services)))
     }
-    for alike in all.filter({ $0.stoppedAt != nil }).grouped(by: \.instance).flatMap({
-      $0.runs(within: Tolerance.recovery) { $0.stoppedAt ?? 0 }
-    }) {
+    for alike in all.byProviderStop {
       guard let address = alike[0].instance else { continue }
       rows += milestone(
         at: alike[0].stoppedAt, .notable, series: "stop",

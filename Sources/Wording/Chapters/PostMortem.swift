@@ -32,7 +32,7 @@ struct PostMortem {
       Self.maxLines - (incidents.count > 1 ? 0 : MarkdownReport.lineCount(body + ending))
     body +=
       overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) } + ending
-      + wording.known(wording.allFacts)
+      + KnownProblemsSection(wording).blocks()
     return appendingAppendix(to: body)
   }
 
@@ -41,7 +41,7 @@ struct PostMortem {
   /// The title of the main incident, or the state of a cluster that had none.
   var title: RichText {
     guard let main = incidents.first else {
-      if wording.tasks.isEmpty, !wording.otherFilters.isEmpty,
+      if wording.tasks.isEmpty, !wording.facts.otherFilters.isEmpty,
         wording.facts.inputProblems.isEmpty
       {
         return words(WordingReport.filteredTitle)
@@ -63,7 +63,7 @@ struct PostMortem {
   private var header: RichText {
     var facts = incidents.count == 1 ? [chapters[0].facts] : []
     if !isVerdictTitle { facts.append(verdict) }
-    let source = words(WordingReport.source(logs: answer.header + wording.clockNote()))
+    let source = words(WordingReport.source(logs: answer.header + ScopeNotes(wording).clockNote()))
     return [facts.joined(separator: " · "), source].joined(separator: " ")
   }
 
@@ -77,7 +77,7 @@ struct PostMortem {
 
   /// Missing input and active filters, which a reader must know before trusting the rest.
   var caveats: [DocumentBlock] {
-    let all = (answer.scope + answer.caveats + wording.limits()).filter { !$0.isEmpty }
+    let all = (answer.scope + answer.caveats + ScopeNotes(wording).limits()).filter { !$0.isEmpty }
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }
 
@@ -120,7 +120,7 @@ struct PostMortem {
     var detail = IncidentChapter.Detail(
       maxServices: isMain ? Self.maxServices.main : Self.maxServices.other,
       hasChart: isMain || !incident.harm.isWidespread,
-      hasReach: isMain || wording.needsReachTable(incident))
+      hasReach: isMain || ReachTable(wording).isNeeded(for: incident))
     var all = blocks(detail)
     for part in [\IncidentChapter.Detail.hasReach, \.hasChart]
     where MarkdownReport.lineCount(all) > maxLines {
@@ -137,7 +137,7 @@ struct PostMortem {
     guard !tasks.isEmpty else { return [] }
     let entries = ShortAnswerBuilder(wording).entries(tasks)
     return wording.section(
-      .otherActions, [.checklist(entries.map(wording.render))] + commands(of: entries))
+      .otherActions, [.checklist(entries.map { $0.listItem(wording) })] + commands(of: entries))
   }
 
   private func commands(of entries: [ShortAnswer.Entry]) -> [DocumentBlock] {
@@ -155,14 +155,14 @@ struct PostMortem {
     }.map {
       ShortAnswer.Entry(
         time: $0.began.map(wording.clock.second),
-        statements: [Statement(.harm, wording.describe($0))], weight: .ordinary,
+        statements: [Statement(.harm, OperationWording(wording).describe($0))], weight: .ordinary,
         evidence: $0.evidence)
     }
     let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries) + weights
     guard !entries.isEmpty else { return [] }
     let shown = entries.indices.sorted { entries[$0].weight > entries[$1].weight }.prefix(
       Self.maxRoutineEvents)
-    return [.list(shown.sorted().map { wording.render(entries[$0]) })]
+    return [.list(shown.sorted().map { entries[$0].listItem(wording) })]
       + wording.leftOut(entries.count - Self.maxRoutineEvents)
   }
 
@@ -176,7 +176,7 @@ struct PostMortem {
     guard incidents.count < 2 else {
       return [
         .heading(words(WordingReport.outsideIncidents), level: 2),
-        .checklist(entries.map(wording.render)),
+        .checklist(entries.map { $0.listItem(wording) }),
       ] + commands(of: entries)
     }
     return [.paragraph(label + words.colon + risks.joined(separator: " "))] + commands(of: entries)
@@ -195,7 +195,7 @@ struct PostMortem {
     let parts =
       wording.options.hasAppendix ? Appendix(wording).parts : Appendix(unreadOf: wording).parts
     let numbering = CitationNumbering(body + parts)
-    let lines = numbering.apply(to: wording.citedLines(in: body + parts))
+    let lines = numbering.apply(to: EvidenceSection(wording).citedLines(in: body + parts))
     let cited = DocumentBlock.part(
       words(WordingHeading.evidence), level: 3, lines.isEmpty ? [] : [.evidence(lines)])
     let appendix = ([cited] + parts).flatMap { part -> [DocumentBlock] in

@@ -24,7 +24,8 @@ struct FollowMessageText {
     case .incident(let change, _): return entry(headline(of: change), details: details(of: change))
     case .operation(let progress):
       return entry(
-        wording.line(progress) + earlier(progress.operation.began) { .requestedAt(time: $0) })
+        OperationProgressLine(wording).line(progress)
+          + earlier(progress.operation.began) { .requestedAt(time: $0) })
     case .foldedOperations(let all):
       let time = wording.clock.second(all.interval.from ?? message.at)
       let text = WordingFollow.moreOperations(
@@ -175,7 +176,7 @@ struct FollowMessageText {
           incidents: totals.incidents, notices: totals.notices, operations: totals.operations))
     ]
     if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
-    sentences += wording.skippedErrors()
+    sentences += ScopeNotes(wording).skippedErrors()
     if totals.endsInSilence {
       sentences.append(words(WordingFollow.silent(time: wording.clock.second(message.at))))
     }

@@ -1,18 +1,13 @@
 import Primitives
 
 /// Sync delay in figures: from a request to each node's list, and on each link between nodes.
-struct SyncDelay {
+struct SyncDelay: SectionBuilder {
   /// The maximum number of rows in a table; a larger cluster shows its worst nodes and links.
   private static let maxRows = 12
   /// The maximum number of sentences about slowed links above the table.
   private static let maxSentences = 4
-  /// How long before its first logged symptom a node problem may have slowed a link.
-  private static let leadMs = OwnDuration.seconds(10)
 
-  private let wording: Wording
-  private var words: Localizer { wording.words }
-
-  init(_ wording: Wording) { self.wording = wording }
+  let wording: Wording
 
   /// The tables of nodes and links, without a heading; empty if nothing was measured.
   var blocks: [DocumentBlock] { nodeTable + linkTable }
@@ -25,26 +20,14 @@ struct SyncDelay {
   private func slowedLinks(_ problems: [Facts.NodeProblem], _ findings: [Facts.Finding])
     -> [RichText]
   {
-    // Sends to a node that has just started are always slow.
-    var faults = problems.filter { $0.kind != .down }.map {
-      (nodes: $0.nodes, interval: $0.interval)
-    }
-    faults += findings.borrowed.filter { $0.matches(.syncDelay) }.map {
-      ($0.nodes.affected, $0.interval)
-    }
-    let slowed = wording.facts.sync.compactMap { link in
-      link.degradations.filter { period in
-        period.slowestMs > 0
-          && faults.contains { nodes, interval in
-            period.from <= interval.to ?? .max && period.to + Self.leadMs >= interval.from ?? .min
-              && (nodes.contains(link.from) || nodes.contains(link.to))
-          }
-      }.max { $0.slowestMs < $1.slowestMs }.map { (link: link, period: $0) }
-    }
+    let slowed = SlowedLink.all(among: facts.sync, problems: problems, findings: findings)
     // Links with the same rounded figure keep their order.
     return slowed.sorted { ($0.period.slowestMs + 50) / 100 > ($1.period.slowestMs + 50) / 100 }.map
-    { link, period in
-      let (usual, slow) = (figure(Int64(link.usualMs)), figure(period.slowestMs))
+    { slowed in
+      let link = slowed.link
+      let period = slowed.period
+      let usual = figure(Int64(link.usualMs))
+      let slow = figure(period.slowestMs)
       return words(
         period.failed > 0
           ? WordingSync.slowedAndFailed(
@@ -54,7 +37,7 @@ struct SyncDelay {
   }
 
   private var nodeTable: [DocumentBlock] {
-    var delays = wording.facts.visibilityDelays
+    var delays = facts.visibilityDelays
     if delays.count > Self.maxRows {
       delays.sort { $0.samples.last?.milliseconds ?? 0 > $1.samples.last?.milliseconds ?? 0 }
     }
@@ -71,7 +54,7 @@ struct SyncDelay {
   }
 
   private var linkTable: [DocumentBlock] {
-    var links = wording.facts.sync
+    var links = facts.sync
     if links.count > Self.maxRows {
       links.sort { ($0.failed + $0.unfinished, $0.maxMs) > ($1.failed + $1.unfinished, $1.maxMs) }
     }
@@ -83,7 +66,7 @@ struct SyncDelay {
       return ["\(words(link.from)) → \(words(link.to))", "\(link.count)"] + figures + failures
     }
     guard !rows.isEmpty else { return [] }
-    let slowed = slowedLinks(wording.facts.nodeProblems, wording.facts.findings)
+    let slowed = slowedLinks(facts.nodeProblems, facts.findings)
     let lead = slowed.prefix(Self.maxSentences) + [words(WordingSync.transfers)]
     let head = head(.link, .copies) + [WordingHeading.failed, .unfinished].map { words($0) }
     return [.paragraph(lead.joined(separator: words.gap)), .table(Table(head: head, rows: rows))]
@@ -120,23 +103,16 @@ extension SyncDelay {
     var isSlow = false
   }
 
-  /// The delay from which a node is marked as slow.
-  private static let slowMs = Tolerance(isV1: true).late
-  /// How long after its last slow or failed copy a link still counts as degraded.
-  private static let recentMs = OwnDuration.seconds(15)
-
   var currentByNode: [InputText: Current] {
     var nodes: [InputText: Current] = [:]
-    for delay in wording.facts.visibilityDelays {
+    for delay in facts.visibilityDelays {
       guard let sample = delay.pending ?? delay.latest else { continue }
-      let isSlow = sample.isLowerBound || sample.milliseconds >= Self.slowMs
       nodes[delay.node] = Current(
-        visibility: .toned(figure(sample), isSlow ? .trouble : nil), isSlow: isSlow)
+        visibility: .toned(figure(sample), sample.isSlow ? .trouble : nil), isSlow: sample.isSlow)
     }
-    let end = wording.facts.span.to ?? .min
-    for links in wording.facts.sync.grouped(by: \.to) {
+    for links in facts.sync.grouped(by: \.to) {
       var node = nodes[links[0].to] ?? Current()
-      let recent = links.flatMap(\.degradations).filter { $0.to + Self.recentMs >= end }
+      let recent = facts.currentDegradations(of: links)
       if let slowest = recent.map(\.slowestMs).max() {
         let isFailing = recent.contains { $0.failed > 0 }
         node.copies = .toned(

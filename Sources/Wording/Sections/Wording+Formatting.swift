@@ -1,6 +1,6 @@
 import Primitives
 
-/// Formatting helpers for all sections: subjects, times, links and measurements.
+// The formatting that all sections share: names, times, links and measurements.
 extension Wording {
   /// A link to a cited line, or just its id if the report lacks the line.
   func link(_ id: String) -> RichText {
@@ -72,82 +72,81 @@ extension Wording {
         WordingNote.measuredNote(name: Message(generated: key.label), value: key.message(value)))
     }.joined(separator: words.comma)
   }
-}
 
-// Descriptions of operations and their effects.
-extension Wording {
-  /// Describes an operation and the nodes involved.
+  /// "for 5 s", or "for up to 5 s" if the times differ.
+  func lasting(_ milliseconds: [Int64]) -> RichText {
+    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
+    let time = RoundedDuration(atLeastOneSecond: longest)
+    return words(
+      longest - shortest > Facts.Timeline.usualDelayMs
+        ? WordingHarm.lastingUpTo(time: time) : .lasting(time: time))
+  }
+
+  /// The distinct names in order, as in "node1, node2 and node3".
+  func enumeration(_ names: [InputText]) -> NameList { NameList(Set(names).sorted()) }
+
+  /// Names an instance, or says as much of it as is known.
+  func instanceName(_ subject: Facts.Subject) -> RichText {
+    if subject.ip != nil { return self.subject(subject.short) }
+    guard subject.service != nil else { return words(WordingMilestone.someInstance) }
+    return words(WordingImpact.oneOf(service: self.subject(subject.serviceOnly)))
+  }
+
+  /// The services, or else the addresses, that these calls went to.
+  func targets(of calls: [Facts.FailedCalls]) -> RichText {
+    let names = calls.compactMap { $0.service ?? $0.instance }
+    return names.isEmpty ? words(WordingCalls.someService) : words(enumeration(names))
+  }
+
+  /// Ends a clause with the time of the incident, if the logs have one, and a full stop.
+  func sentence(_ clause: RichText, during incident: Incident) -> RichText {
+    sentence(clause, during: incident.interval, isOver: incident.isOver)
+  }
+
+  func sentence(_ clause: RichText, during interval: Facts.Interval, isOver: Bool) -> RichText {
+    asSentence(dated(clause, interval, isOver: isOver))
+  }
+
+  /// The clause with its period in parentheses, if the logs have times.
+  func dated(_ clause: RichText, _ interval: Facts.Interval, isOver: Bool = true) -> RichText {
+    guard let from = interval.from, clock.isKnown(from) else { return clause }
+    return words(WordingSummary.during(time: period(interval, isOver: isOver), what: clause))
+  }
+
+  /// Joins a statement and its cause, with a word of doubt unless the cause is proved.
+  func because(_ what: RichText, _ cause: RichText, _ verdict: Certainty) -> RichText {
+    switch verdict {
+    case .proved: words(WordingSummary.because(cause: cause, what: what))
+    case .likely: words(WordingSummary.probablyBecause(cause: cause, what: what))
+    default: words(WordingSummary.possiblyBecause(cause: cause, what: what))
+    }
+  }
+
+  /// A range of times, or "since" and its start if it has no end yet.
+  func period(_ interval: Facts.Interval, isOver: Bool) -> RichText {
+    guard !isOver, let from = interval.from else { return clock.span(interval) }
+    return words(WordingNote.opened(time: clock.second(from)))
+  }
+
+  /// All names of a usual cluster's nodes.
   ///
-  /// Example: "Offline of `10.0.1.21:8080` (`orders`), received by node2, executed by node1, through the console".
-  func describe(_ operation: Facts.Operation) -> RichText {
-    let asked = operation.requestedAt?.node
-    let executed = operation.executedAt?.node
-    let (kind, what) = (operation.kind, name(operation.subject) ?? words(WordingNote.someInstance))
-    let entry: WordingNote =
-      switch (asked, executed) {
-      case (let asked?, let executed?) where asked != executed:
-        .operationBoth(asked: asked, executed: executed, kind: kind, what: what)
-      case (let asked?, nil): .operationAsked(asked: asked, kind: kind, what: what)
-      case (_, let executed?): .operationExecuted(executed: executed, kind: kind, what: what)
-      case (nil, nil): .operationUnplaced(kind: kind, what: what)
-      }
-    if operation.kind == .write, name(operation.subject) == nil, let asked {
-      let isConsole = operation.via == .console
-      return words(
-        isConsole ? WordingReport.unknownClick(node: asked) : .unknownRequest(node: asked))
-    }
-    var text = words(entry)
-    if let via = operation.via {
-      text +=
-        words.comma + words(WordingNote.via(way: via))
-    }
-    if let weight = weight(of: operation) { text += words.colon + weight }
-    return text.capitalized
+  /// Of many, only the first few and the number of remaining ones.
+  func abbreviatedNodes(_ names: [InputText]) -> RichText {
+    abbreviatedList(
+      names, names.count > NodeProblemGroup.manyNodes ? Wording.maxNames : names.count)
   }
 
-  /// Describes a weight change as "weight 1.0 → 0.1"; nil if the operation set no weight.
-  func weight(of operation: Facts.Operation) -> RichText? {
-    operation.weight.map { weight in
-      let to = RichText(own: "\(weight.to)")
-      guard let from = weight.from else { return words(WordingNote.weightSet(to: to)) }
-      return words(WordingNote.weightChanged(from: RichText(own: "\(from)"), to: to))
-    }
+  /// The longest of these times, marked as such if the others differ from it.
+  func duration(of listings: [ListedTime]) -> RichText { longest(of: listings.map(\.milliseconds)) }
+
+  func longest(of milliseconds: [Int64]) -> RichText {
+    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
+    let text = words(RoundedDuration(longest, wholeSeconds: true))
+    return longest - shortest > Facts.Timeline.usualDelayMs
+      ? words(WordingImpact.upTo(duration: text)) : text
   }
 
-  /// The effect's delay, such as "within 0.6 s" or "after 1.0 … 1.6 s", or its time if the delay is unknown.
-  func duration(_ effect: Facts.NodeEffect) -> RichText {
-    guard let delay = effect.delayMs else {
-      return effect.interval.map { interval($0) } ?? RichText()
-    }
-    let high = RoundedDuration.signedSeconds(max(0, delay.high)).dropFirst()
-    guard delay.low > 0 else {
-      return words(WordingNote.within(seconds: RichText(own: String(high))))
-    }
-    let low = RoundedDuration.signedSeconds(delay.low).dropFirst()
-    let seconds = low == high ? String(low) : "\(low) … \(high)"
-    return words(WordingNote.after(seconds: RichText(own: seconds)))
-  }
-}
-
-// Sentences that the short answer and the summary share.
-extension Wording {
-  /// A sentence that names the other called addresses; empty if there are none.
-  func otherInstances(in calls: [Facts.FailedCalls], than main: Facts.Finding) -> RichText {
-    let names = calls.filter { $0.instance != main.calls?.instance }.grouped(by: \.instance)
-      .compactMap { same in (same.first { !$0.isInferred } ?? same[0]).instanceLabel }
-    guard !names.isEmpty else { return RichText() }
-    let list = abbreviatedList(
-      names.map(localized), Wording.maxNames, separator: words.listComma)
-    return words(WordingCalls.otherInstances(names: list))
-  }
-
-  /// A note that the errors were intermittent within their time range; empty if they were continuous.
-  func pauses(in errors: [Facts.Finding]) -> RichText {
-    let all = Facts.Interval(around: errors.map(\.interval))
-    guard let from = all.from, let to = all.to, to - from > CivilCalendar.minute,
-      errors.contains(where: { $0.measured[.episodes] != nil })
-    else { return RichText() }
-    let count = errors.reduce(0) { $0 + ($1.measured[.count] ?? 1) }
-    return words(WordingAnswer.cameAndWent(count: count))
+  func paragraph(_ statements: [Statement]) -> RichText {
+    statements.map { asSentence($0.text) }.joined(separator: words.gap)
   }
 }

@@ -1,7 +1,9 @@
 import Primitives
 
 /// A report with the indexes and formatting helpers that all its outputs share.
-struct Wording {
+///
+/// It is a class so that the many builders that hold it do not copy two reports each.
+final class Wording {
   /// The report including the problems acknowledged in `--known`.
   let allFacts: Facts
   /// The report without the problems acknowledged in `--known`.
@@ -13,10 +15,10 @@ struct Wording {
   let numbers: IncidentNumbers
   let standingRisks: StandingRisks
   let index: ReportIndex
-  private(set) var words: Localizer
+  let words: Localizer
   let clock: NodeTimeFormatter
-  private(set) var options: RenderOptions
-  private(set) var statementCache = StatementCache()
+  let options: RenderOptions
+  let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
 
   /// The maximum number of names or consequences listed before the rest is only counted.
@@ -32,7 +34,8 @@ struct Wording {
     assessment = facts.assessment
     tasks = assessment.tasks
     let grouping = IncidentGrouping(assessment, tasks: tasks)
-    (incidents, standingRisks) = (grouping.incidents, grouping.standingRisks)
+    incidents = grouping.incidents
+    standingRisks = grouping.standingRisks
     numbers = grouping.numbers
     index = ReportIndex(facts, rated: facts.independentFindings)
     words = Localizer(
@@ -43,78 +46,56 @@ struct Wording {
     consequenceIndices = assessment.consequenceIndices
   }
 
-  func translated(to language: Language) -> Self {
+  private init(_ other: Wording, options: RenderOptions) {
+    allFacts = other.allFacts
+    facts = other.facts
+    assessment = other.assessment
+    tasks = other.tasks
+    incidents = other.incidents
+    standingRisks = other.standingRisks
+    numbers = other.numbers
+    index = other.index
+    words = Localizer(
+      Redactor(options), shortNames: other.words.shortNames, isStandalone: other.words.isStandalone)
+    clock = other.clock
+    self.options = options
+    consequenceIndices = other.consequenceIndices
+  }
+
+  func translated(to language: Language) -> Wording {
     var options = options
     options.language = language
     return with(options)
   }
 
   /// The same report for another output.
-  func with(_ options: RenderOptions) -> Self {
-    var copy = self
-    (copy.options, copy.statementCache) = (options, StatementCache())
-    copy.words = Localizer(
-      Redactor(options), shortNames: words.shortNames, isStandalone: words.isStandalone)
-    return copy
+  func with(_ options: RenderOptions) -> Wording { Wording(self, options: options) }
+
+  /// The end of the logs, or the last moment before the cluster was shut down.
+  var lastMoment: Int64? { assessment.lastMoment }
+
+  /// The service, instance or node that the report is narrowed to.
+  var narrowedTo: InputText? { facts.filters.first { $0.option == "--about" }?.value }
+
+  /// The certain wrong listings of an instance, in time order.
+  func rows(of subject: Facts.Subject) -> [Facts.WrongListing] {
+    (index.wrongListingsByIP[subject.ip] ?? []).filter { $0.subject.isSame(as: subject) }
   }
 
-  /// A note naming the reference clock, if any node's times were corrected.
-  func clockNote() -> RichText {
-    guard facts.nodes.contains(where: \.isCorrected),
-      let node = facts.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
-    else { return RichText() }
-    return " · " + words(WordingNote.timesNote(node: node))
-  }
-
-  /// Notes on the logs that are missing for a check, and on input that could not be read.
-  func limits() -> [RichText] {
-    // A node without subscribers has a push log without pushes; no input is missing there.
-    let withPushLog = Set(
-      facts.nodes.filter { $0.logs.contains { $0.log == LogKind.namingPush.name } }.map(\.id))
-    let nodes = facts.notEvaluable.filter {
-      $0.rule != Rule.syncMissing.rawValue || !withPushLog.contains($0.node ?? "")
-    }.compactMap(\.node)
-    let unread = facts.inputProblems.count
-    return (nodes.isEmpty ? [] : [words(WordingNote.limits(nodes: enumeration(nodes)))])
-      + (unread == 0 ? [] : [words(WordingNote.troublesNote(count: unread))])
+  /// The nodes that certainly listed the instance while this offline or removal was in force.
+  func wrongListings(after operation: Facts.Operation) -> [ListedTime] {
+    (index.wrongListingsByOperation[operation.id] ?? []).byNode
   }
 
   /// The findings caused by a node problem, worst first.
-  func consequences(of one: Facts.NodeProblem) -> [Facts.Finding] {
-    one.findings.compactMap { consequenceIndices[$0] }.map { facts.findings[$0] }.worstFirst
+  func consequences(of problem: Facts.NodeProblem) -> [Facts.Finding] {
+    problem.findings.compactMap { consequenceIndices[$0] }.map { facts.findings[$0] }.worstFirst
   }
 
   /// The first finding of each kind, with the number of findings of that kind.
   func kinds(of findings: [Facts.Finding]) -> [(first: Facts.Finding, count: Int)] {
     let kinds = findings.borrowed.map { $0.kind }
     return kinds.indices.grouped { kinds[$0] }.map { (findings[$0[0]], $0.count) }
-  }
-
-  /// A suffix for similar findings: " (also orders, node2)" if a name tells them from the first, else their count.
-  func similarSuffix(_ first: Facts.Finding, in findings: [Facts.Finding]) -> RichText {
-    func roles(_ one: Facts.Finding) -> [InputText] {
-      ([one.nodes.operated].compactMap(\.self) + one.nodes.affected).distinct
-    }
-    let others = findings.borrowed.filter { $0.isSameKind(as: first) && $0.id != first.id }
-    let names = others.compactMap { other -> RichText? in
-      if let peer = other.subscriber, peer != first.subscriber { return words(peer) }
-      let values = other.titleFields.filter { first.titleFields[$0] != $1 }.map {
-        words.text($0.value)
-      }
-      // A number or a whole message is not a name.
-      if values.count == 1, !values[0].isEmpty, Double(values[0]) == nil, !values[0].contains(" ") {
-        return "\(values[0])"
-      }
-      if other.subject.short != first.subject.short { return name(other.subject.short) }
-      let nodes = roles(other).filter { !roles(first).contains($0) }
-      return nodes.isEmpty ? nil : list(nodes)
-    }.grouped(by: \.plainText).map { $0[0] }
-    guard !names.isEmpty, others.allSatisfy({ $0.failedRequest == first.failedRequest }) else {
-      return similarSuffix(others.count)
-    }
-    let shown = abbreviatedList(
-      names, first.subject.ip == nil ? Self.maxNames : 2, separator: words.listComma)
-    return words.gap + words(WordingNote.alsoOf(names: shown))
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.

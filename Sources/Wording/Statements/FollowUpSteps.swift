@@ -56,8 +56,11 @@ struct FollowUpSteps {
     return NodeProblemGroup.of(incident.nodeProblems.filter { $0.isOver && $0.kind != .oldMode })
       .compactMap { group in
         group.first.kind == .portClosed
-          ? words(WordingAction.checkPort(nodes: wording.abbreviatedNames(of: group)))
-          : (group.first.checkOfClientPort ?? wording.advice(group).first).map(wording.localized)
+          ? words(
+            WordingAction.checkPort(
+              nodes: ProblemGroupWording(wording).abbreviatedNames(of: group)))
+          : (group.first.checkOfClientPort ?? ProblemGroupWording(wording).advice(group).first)
+            .map(wording.localized)
       }.prefix(Wording.maxNames).map(\.self)
   }
 

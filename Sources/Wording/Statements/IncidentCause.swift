@@ -18,7 +18,9 @@ struct IncidentCause {
       label: @escaping Label, certainty: Certainty, text: RichText = RichText(),
       then more: [Statement] = [], evidence: [String]
     ) {
-      (self.label, self.certainty, self.evidence) = (label, certainty, evidence)
+      self.label = label
+      self.certainty = certainty
+      self.evidence = evidence
       statements = [Statement(.explanation, text)] + more
     }
   }
@@ -58,44 +60,22 @@ struct IncidentCause {
 
   /// The first cause; nil if the other statements already begin with it.
   private func trigger(isExplained: Bool) -> Item? {
-    let lagCause = incident.operations.first?.effects.compactMap(\.lag?.cause).first
-    // A cause that is acknowledged in `--known` belongs to no incident.
-    if let problem = incident.mainProblem
-      ?? wording.allFacts.nodeProblems.first(where: { $0.id == lagCause })
-    {
-      return trigger(problem)
+    guard let trigger = incident.trigger(in: wording.allFacts, hasOtherCauses: isExplained)
+    else {
+      return nil
     }
-    if let malfunction = incident.malfunction { return item(WordingRootCause.trigger, malfunction) }
-    if let departure = incident.departure {
-      return Item(
-        label: WordingRootCause.trigger, certainty: .likely,
+    return switch trigger {
+    case .nodeProblem(let problem): self.trigger(problem)
+    case .finding(let finding): item(WordingRootCause.trigger, finding)
+    case .departure(let departure):
+      Item(
+        label: WordingRootCause.trigger, certainty: .ofInferredCause,
         text: words(WordingRootCause.hostLeft(host: departure.host)),
         evidence: departure.instances.compactMap(\.evidence.first))
-    }
-    if let reason = incident.findings.borrowed.first(where: {
-      $0.isReason && $0.severity >= .warning
-    }),
-      incident.kind != .loggedError
-    {
-      return item(WordingRootCause.trigger, reason)
-    }
-    if let calls = incident.mainCalls?.calls, calls.has(.noInstance),
-      let emptied = incident.emptyServices.first(where: { $0.subject.service == calls.service })
-    {
-      return item(WordingRootCause.trigger, emptied)
-    }
-    guard !isExplained || incident.kind == .loggedError || incident.mainFinding?.isStanding == true
-    else { return nil }
-    let finding = incident.mainFinding ?? incident.findings.borrowed.first { $0.severity > .info }
-    return (finding ?? incident.unresolvedIssues.first?.asFinding).map {
-      item(WordingRootCause.trigger, $0)
     }
   }
 
   private func trigger(_ problem: Facts.NodeProblem) -> Item {
-    if let reason = incident.findings.borrowed.first(where: problem.isExplained) {
-      return item(WordingRootCause.trigger, reason)
-    }
     // The text of one restart would hide the others.
     let alike =
       problem.kind == .down && incident.mainProblem != nil ? incident.problemsLikeMain : [problem]
@@ -103,21 +83,20 @@ struct IncidentCause {
     let name = wording.dated(
       Self.name(of: problem, on: nodes).map { words($0) } ?? wording.localized(problem.title),
       alike.faultInterval, isOver: problem.isOver)
-    let hasCrashed = incident.findings.borrowed.contains {
-      $0.isLoggedError && $0.severity == .critical
-    }
     let unknown: WordingRootCause? =
       switch problem.kind {
       case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
       case .down:
-        hasCrashed || problem.pod != nil || problem.hasLeft ? nil : .stopUnknown(nodes: nodes)
+        incident.hasCrash || problem.pod != nil || problem.hasLeft
+          ? nil : .stopUnknown(nodes: nodes)
       case .clientsCut where problem.isOver && !incident.harm.of(.missing).isEmpty: .clientsReturned
       case .paused: problem.isPlainPause ? .stallUnknown(nodes: nodes) : nil
       default: nil
       }
-    var more = alike.count > 1 ? [] : [wording.statement(.explanation, textOf: problem)]
+    var more =
+      alike.count > 1 ? [] : [StatementBuilder(wording).statement(.explanation, textOf: problem)]
     if let unknown { more.append(Statement(.explanation, words(unknown))) }
-    if problem.isOver, let repair = problem.repairedAt, problem.end - repair > Tolerance().split {
+    if problem.hasRecoveredSlowly {
       more.append(
         Statement(
           .explanation, words(WordingHarm.recovery(time: wording.clock.second(problem.end)))))
@@ -149,12 +128,11 @@ struct IncidentCause {
   /// An item with the finding's title, which stays when the summary already has the text that follows it.
   private func item(_ label: @escaping Label, _ finding: Facts.Finding) -> Item {
     let limit = finding.isLoggedError || finding.calls != nil ? .max : Self.maxSentences
-    // The logs prove an error, but its text gives only the usual cause.
     return Item(
       label: label,
-      certainty: finding.isLoggedError ? min(finding.verdict, .likely) : finding.verdict,
+      certainty: finding.certaintyAsCause,
       text: wording.localized(finding.title),
-      then: Array(wording.sentences(.explanation, of: finding).prefix(limit)),
+      then: Array(StatementBuilder(wording).sentences(.explanation, of: finding).prefix(limit)),
       evidence: finding.evidence)
   }
 
@@ -194,25 +172,19 @@ struct IncidentCause {
     case .requestFailed where incident.nodeProblems.isEmpty: return nil
     default: break
     }
-    return wording.explanation(of: harm).map {
+    return HarmWording(wording).explanation(of: harm).map {
       Item(
-        label: WordingRootCause.lasted, certainty: .likely, text: $0,
+        label: WordingRootCause.lasted, certainty: .ofInferredCause, text: $0,
         evidence: Array(
-          (row.mechanism == .requestFailed ? operation?.evidence ?? [] : lines(near: row)).prefix(1)
+          (row.mechanism == .requestFailed
+            ? operation?.evidence ?? [] : wording.facts.evidence(near: row)).prefix(1)
         ))
     }
   }
 
-  /// The lines of a row from its own time; others only show that the instance had registered.
-  private func lines(near row: Facts.WrongListing) -> [String] {
-    row.evidence.filter { wording.facts.evidence[$0]?.at ?? .min >= row.from - Tolerance().split }
-  }
-
   /// Nil unless the same Raft outage explains all these rows.
   private func lostLeader(on harm: Harm, after operation: Facts.Operation) -> Item? {
-    let wrong = Set(harm.nodes)
-    guard let outage = raftOutage(of: Array(wrong), after: operation),
-      wrong.isSubset(of: outage.nodes.affected),
+    guard let outage = incident.raftOutage(explaining: harm, after: operation),
       let from = outage.interval.from, let to = outage.interval.to
     else { return nil }
     let nodes = wording.enumeration(outage.nodes.affected)
@@ -223,7 +195,7 @@ struct IncidentCause {
       ? .receiverNeedsLeader(duration: duration, nodes: nodes)
       : .stateNeedsLeader(duration: duration, nodes: nodes)
     return Item(
-      label: WordingRootCause.lasted, certainty: .likely, text: words(text),
+      label: WordingRootCause.lasted, certainty: .ofInferredCause, text: words(text),
       evidence: outage.evidence)
   }
 
@@ -235,7 +207,7 @@ struct IncidentCause {
     let instance = wording.instanceName(finding.subject)
     switch finding.knownRule {
     case .undoneByPeer:
-      let isLate = raftOutage(of: finding.nodes.affected, after: operation) != nil
+      let isLate = incident.raftOutage(of: finding.nodes.affected, after: operation) != nil
       let cause: WordingRootCause =
         isLate ? .stateCameLater(nodes: nodes) : .oldCopy(instance: instance, nodes: nodes)
       item.statements = [Statement(.explanation, words(cause))]
@@ -280,66 +252,24 @@ struct IncidentCause {
     }
   }
 
-  /// The finding that one of these nodes could not get the state that an offline had set.
-  private func raftOutage(of nodes: [InputText], after operation: Facts.Operation) -> Facts
-    .Finding?
-  {
-    guard [.offline, .write].contains(operation.guess.kind) else { return nil }
-    return incident.faults(.raftGroupStuck).first {
-      $0.matches(.raftGroupStuck, .metadata) && $0.nodes.affected.contains(where: nodes.contains)
-        && $0.interval.to ?? .max >= operation.began ?? .min
-    }
-  }
-
   // MARK: ruled out
 
   private func ruledOut() -> Item? {
-    guard !incident.harm.isWidespread, let operation = incident.operations.first, operation.isAsked,
-      operation.kind != .online,
-      operation.differential.contains(where: { $0.verdict >= .possible }),
-      incident.kind == .operation || operation.hasLag
-    else { return nil }
-    let instance = wording.instanceName(operation.subject)
-    var suspects: [WordingRootCause] = []
-    var evidence = operation.evidence.prefix(1)
-    // Once the offline state is lost, a heartbeat can be what registers the instance again.
-    let isStateLost =
-      incident.reappearance(of: operation.subject)?.matches(.offlineForgotten) == true
-    if let cause = cause(.heartbeatAfterOffline, of: operation), cause.verdict == .ruledOut,
-      !isStateLost
-    {
-      let harmless = wording.facts.findings.borrowed.first {
-        $0.matches(.heartbeatAfterOffline) && $0.severity == .info
-          && $0.evidence.contains(where: operation.evidence.contains)
+    guard let ruledOut = RuledOutCauses(incident, in: wording.facts) else { return nil }
+    let instance = wording.instanceName(ruledOut.subject)
+    let suspects = ruledOut.suspects.map { suspect -> WordingRootCause in
+      switch suspect {
+      case .heartbeatsAfterOffline(let count?): .countedHeartbeats(count: count, instance: instance)
+      case .heartbeatsAfterOffline(nil): .heartbeatsAfterOffline(instance: instance)
+      case .heartbeats(let cause):
+        .heartbeats(instance: instance, reason: wording.localized(cause.because))
+      case .sync: .sync(instance: instance)
+      case .failedRequest(let node): .failedRequest(node: node)
       }
-      evidence += harmless?.evidence.filter { !operation.evidence.contains($0) } ?? []
-      let afterOffline: WordingRootCause =
-        harmless?.measured[.beats].map { .countedHeartbeats(count: $0, instance: instance) }
-        ?? .heartbeatsAfterOffline(instance: instance)
-      suspects.append(
-        operation.kind == .offline
-          ? afterOffline
-          : .heartbeats(instance: instance, reason: wording.localized(cause.because)))
     }
-    if cause(.sync, of: operation)?.verdict == .ruledOut, !operation.hasLag,
-      operation.effects.count(where: { $0.state == .applied }) > 1
-    {
-      suspects.append(.sync(instance: instance))
-    }
-    if cause(.operationFailed, of: operation)?.verdict == .ruledOut,
-      !incident.harm.has(.requestFailed),
-      let node = operation.requestedAt?.node
-    {
-      suspects.append(.failedRequest(node: node))
-    }
-    guard !suspects.isEmpty else { return nil }
     return Item(
       label: { _ in .ruledOut }, certainty: .ruledOut,
       text: suspects.map { words($0) }.joined(separator: words.itemSemicolon) + words.stop,
-      evidence: Array(evidence))
-  }
-
-  private func cause(_ name: CandidateCause.Name, of operation: Facts.Operation) -> Facts.Cause? {
-    operation.differential.first { $0.cause == name }
+      evidence: ruledOut.evidence)
   }
 }

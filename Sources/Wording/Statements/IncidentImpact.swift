@@ -13,10 +13,14 @@ struct IncidentImpact {
 
   var statements: [Statement] {
     let topics: [[RichText]] = [
-      [lowerBound()] + failedCalls() + staleConsumers(wording.instanceHistories(of: incident))
+      [lowerBound()] + failedCalls()
+        + staleConsumers(wording.facts.instanceHistories(of: incident))
         + failedRequests(),
-      wording.ongoing(incident.drops) + emptyNamespaces() + emptyServices() + otherEmptyServices()
-        + departedInstances() + [hiddenInstances(), wording.lost(incident.drops), unnamedHosts()],
+      DropWording(wording).ongoing(incident.drops) + emptyNamespaces() + emptyServices()
+        + otherEmptyServices()
+        + departedInstances() + [
+          hiddenInstances(), DropWording(wording).lost(incident.drops), unnamedHosts(),
+        ],
       disconnectedClients() + [outage()],
     ]
     var items = topics.map { $0.filter { !$0.isEmpty } }.filter { !$0.isEmpty }

@@ -19,7 +19,7 @@ extension IncidentSummary {
     statements =
       (builder.failedCalls() + draft.statements + [
         .init(.cause, bug.map(wording.localized) ?? RichText()),
-        .init(.state, wording.lost(incident.drops)),
+        .init(.state, DropWording(wording).lost(incident.drops)),
         builder.safeToDeploy, .init(.step, builder.nextStep()),
       ])
       .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)

@@ -16,7 +16,7 @@ extension IncidentSummaryBuilder {
     let statesMissing = incident.wrongListings.contains { $0.kind == .missing && !$0.isOver }
     let open =
       effects.count < 2 && !statesMissing
-      ? sections.missingInstances(.state, during: main).prefix(1) : []
+      ? statementBuilder.missingInstances(.state, during: main).prefix(1) : []
     // After its effects, the problem is introduced as their cause.
     let isProved = main.verdictOfSentence() == .proved && leftOnline?.statement.role != .harm
     func opening(_ text: RichText) -> Statement {
@@ -27,16 +27,16 @@ extension IncidentSummaryBuilder {
       title: title(ofProblem: main), statements: [], evidence: main.evidence,
       covers: named.map(\.id) + harm.covers)
     if let error = incident.findings.borrowed.first(where: main.isExplained) {
-      let others = sections.similarSuffix(error, in: incident.findings)
+      let others = SimilarFindingsWording(sections).similarSuffix(error, in: incident.findings)
       draft.evidence = error.evidence + main.evidence
       // A misconfiguration's title is only a vaguer form of its finding.
       draft.statements =
         error.isLoggedError
         ? [opening(sections.because(first, clause(error.title) + others, error.verdict))]
-          + sections.sentences(.cause, of: error).prefix(effects.isEmpty ? 1 : 0)
+          + statementBuilder.sentences(.cause, of: error).prefix(effects.isEmpty ? 1 : 0)
         : [
           opening(dated(draft.title + others, main.interval, isOver: false)),
-          sections.statement(.cause, textOf: main),
+          statementBuilder.statement(.cause, textOf: main),
         ]
     } else {
       let isHurt = !effects.isEmpty || incident.mainCalls != nil
@@ -48,7 +48,7 @@ extension IncidentSummaryBuilder {
       if alike.count == 1, !hasTotals,
         !isHurt || ![.cutOff, .link].contains(main.kind) || !main.candidates.isEmpty
       {
-        draft.statements.append(sections.statement(.cause, textOf: main))
+        draft.statements.append(statementBuilder.statement(.cause, textOf: main))
       }
       draft.statements.append(slowedLink)
     }
@@ -140,7 +140,7 @@ extension IncidentSummaryBuilder {
     let isStated = leftOnline?.statement.role == .harm
     let listed = isStated ? incident.harm.of(.missing).ongoing : incident.harm
     let counted = Set(listed.emptiness.rows.map(\.subject) + incident.drops.emptyServices)
-    let dropped = sections.ongoing(incident.drops)
+    let dropped = dropWording.ongoing(incident.drops)
     let (shown, emptied) = (
       caused.filter { $0.isEmptyService && counted.contains($0.subject.serviceOnly) },
       caused.filter {
@@ -152,22 +152,23 @@ extension IncidentSummaryBuilder {
     if !emptied.isEmpty {
       let what = sayOfServices(emptied.map(\.subject), WordingSummary.emptied)
       clauses.append(
-        sections.refillTime(of: emptied).map { say(.refilled(time: $0, what: what)) } ?? what)
+        dropWording.refillTime(of: emptied).map { say(.refilled(time: $0, what: what)) } ?? what)
     }
     if clauses.isEmpty, listed.isEmpty, dropped.isEmpty,
       let worst = caused.first(where: { firstOpenRequest == nil || !$0.matches(.wrongListing) })
     {
-      let others = sections.similarSuffix(worst, in: caused)
+      let others = SimilarFindingsWording(sections).similarSuffix(worst, in: caused)
       // A notice may only coincide with the problem.
       guard worst.severity >= .warning else {
         return ([Statement(.state, say(.meanwhile(what: clause(worst.title) + others)))], [])
       }
       let alike = caused.filter { $0.isSameKind(as: worst) }
       let what = sections.asSentence(wording.localized(worst.title) + others)
-      clauses = [[what, sections.recovery(from: alike)].joined(separator: words.gap)]
+      clauses = [[what, dropWording.recovery(from: alike)].joined(separator: words.gap)]
       covers = alike.map(\.id)
     }
-    let texts = dropped + sections.totals(of: listed) + [clauses.joined(separator: words.semicolon)]
+    let texts =
+      dropped + harmWording.totals(of: listed) + [clauses.joined(separator: words.semicolon)]
     return (texts.filter { !$0.isEmpty }.map { Statement(.harm, $0) }, covers)
   }
 

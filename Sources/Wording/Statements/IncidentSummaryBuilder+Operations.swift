@@ -4,7 +4,8 @@ import Primitives
 extension IncidentSummaryBuilder {
   /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
   func laggedOperation() -> Draft? {
-    guard let operation = incident.operations.first, let request = sections.request(of: operation)
+    guard let operation = incident.operations.first,
+      let request = OperationWording(sections).request(of: operation)
     else { return nil }
     let certain = operation.effects.filter { $0.lag?.isCertain == true }
     let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
@@ -94,7 +95,7 @@ extension IncidentSummaryBuilder {
     }
     guard open.text.isEmpty, others.count == 1, others[0].allSatisfy(\.isOver) else { return open }
     return Statement(
-      .state, sections.totals(of: Harm(others[0])).joined(separator: words.gap),
+      .state, harmWording.totals(of: Harm(others[0])).joined(separator: words.gap),
       topic: others[0][0].finding.map { .item($0) })
   }
 
@@ -121,7 +122,7 @@ extension IncidentSummaryBuilder {
     var text = say(
       delays.count == applied.count
         ? .appliedWithin(nodes: nodes, seconds: seconds) : .applied(nodes: nodes))
-    let inferred = sections.inferredNodes(of: operation)
+    let inferred = wording.facts.inferredNodes(of: operation)
     if !inferred.isEmpty { text += say(.alsoInferred(nodes: NameList(inferred))) }
     let unknown = others.filter { $0.state == .notEvaluable && !inferred.contains($0.node) }
     guard !unknown.isEmpty else { return text }
@@ -135,15 +136,13 @@ extension IncidentSummaryBuilder {
     -> RichText
   {
     if let problem {
-      let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
-      let verdict = problem.verdictOfSentence(atMost: explainsAll ? .proved : .likely)
-      return sections.because(missed, cause(problem), verdict)
+      return sections.because(missed, cause(problem), problem.certainty(asCauseOf: lagging))
     }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.borrowed.first { one in
       one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
     }
-    if let reason { return sections.because(missed, clause(reason.title), .likely) }
+    if let reason { return sections.because(missed, clause(reason.title), .ofInferredCause) }
     // A filter may have removed the reason.
     return facts.filters.isEmpty ? say(.noCause(what: missed)) : missed
   }
@@ -176,7 +175,7 @@ extension IncidentSummaryBuilder {
     var length = duration(ended?.milliseconds ?? lag)
     let end = listings.compactMap(\.periods.last?.to).max() ?? operation.began.map { $0 + lag }
     let until = time(end) ?? "–"
-    let next = sections.instanceHistories(of: incident).first?.nodes.first {
+    let next = wording.facts.instanceHistories(of: incident).first?.nodes.first {
       $0.node == ended?.node
     }?.periods.first { $0.from == end }
     // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
@@ -218,21 +217,26 @@ extension IncidentSummaryBuilder {
 
   /// Describes an operation that failed, had no effect or was undone.
   func failedOperation(_ operation: Facts.Operation) -> Draft? {
-    guard let main = incident.mainFinding, let request = sections.request(of: operation) else {
+    guard let main = incident.mainFinding,
+      let request = OperationWording(sections).request(of: operation)
+    else {
       return nil
     }
     let open = incident.unresolvedIssues.first {
       $0.operation == operation.id && $0.kind == .stillShown
     }
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
-    let result = [dated(request, operation.began), sections.result(of: operation)]
+    let result = [
+      dated(request, operation.began), OperationWording(sections).result(of: operation),
+    ]
     let state = open.map {
       $0.nodes.isEmpty ? RichText() : say(.stillOnline(nodes: NameList($0.nodes)))
     }
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     var statements = [Statement(.harm, result.joined(separator: words.semicolon))]
     statements +=
-      explanation(of: main).map { [Statement(.harm, $0)] } ?? sections.sentences(.cause, of: main)
+      explanation(of: main).map { [Statement(.harm, $0)] }
+      ?? statementBuilder.sentences(.cause, of: main)
     if mayBeHeartbeat { statements.append(heartbeats(after: operation)) }
     statements += [
       Statement(.state, state ?? leftAgain(main, after: operation)),

@@ -34,13 +34,14 @@ extension IncidentSummaryBuilder {
       draft.statements.removeAll { $0.role == .state }
     }
     draft.statements.insert(
-      contentsOf: sections.totals(of: incident.harm).map { Statement(.harm, $0) }, at: 0)
+      contentsOf: harmWording.totals(of: incident.harm).map { Statement(.harm, $0) }, at: 0)
     return draft
   }
 
   private var mainMechanism: Statement {
     Statement(
-      .cause, incident.harm.byMechanism.lazy.compactMap(sections.explanation).first ?? RichText())
+      .cause, incident.harm.byMechanism.lazy.compactMap(harmWording.explanation).first ?? RichText()
+    )
   }
 
   private var endOfHarm: RichText {

@@ -18,6 +18,9 @@ struct IncidentSummaryBuilder {
   var isLive = false
   var facts: Facts { wording.facts }
   var words: Localizer { wording.words }
+  var harmWording: HarmWording { HarmWording(wording) }
+  var dropWording: DropWording { DropWording(wording) }
+  var statementBuilder: StatementBuilder { StatementBuilder(wording) }
 
   func draft() -> Draft { hasTotals ? totals() : story() }
 
@@ -90,10 +93,12 @@ struct IncidentSummaryBuilder {
     let loss = emptied.map {
       dated(sayOfServices([$0.subject], WordingSummary.emptied), $0.interval.from)
     }
-    let others = wording.otherInstances(in: incident.findings.compactMap(\.calls), than: main)
+    let others = SimilarFindingsWording(wording).otherInstances(
+      in: incident.findings.compactMap(\.calls), than: main)
     return Draft(
       title: failedCallCount,
-      statements: [Statement(.cause, loss ?? RichText())] + wording.sentences(.cause, of: main)
+      statements: [Statement(.cause, loss ?? RichText())]
+        + statementBuilder.sentences(.cause, of: main)
         + [Statement(.cause, others)], evidence: main.evidence,
       covers: ids { $0.kind == main.kind || $0.id == emptied?.id && !$0.isStillEmpty })
   }
@@ -191,10 +196,10 @@ struct IncidentSummaryBuilder {
   private func finding(_ main: Facts.Finding) -> Draft {
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     let title = wording.localized(main.title)
-    let what = title + wording.similarSuffix(main, in: alike)
+    let what = title + SimilarFindingsWording(wording).similarSuffix(main, in: alike)
     let interval = Facts.Interval(around: alike.map(\.interval))
     var first = dated(what, interval, isOver: !main.isOngoing)
-    var text = wording.sentences(.cause, of: main)
+    var text = statementBuilder.sentences(.cause, of: main)
     if main.isLoggedError {
       let writers = alike.flatMap(\.nodes.affected).distinct
       // An excerpt shows neither who wrote the error nor how often.
@@ -207,15 +212,15 @@ struct IncidentSummaryBuilder {
       // Without this note, the time range would read as one long outage.
       text =
         text.prefix(2)
-        + [Statement(.state, wording.pauses(in: alike))]
+        + [Statement(.state, SimilarFindingsWording(wording).pauses(in: alike))]
     } else if main.isStanding, !incident.hurtInstances.isEmpty {
       // The title of a limitation names no harm.
-      first = wording.totals(of: incident.harm).joined(separator: words.gap)
+      first = harmWording.totals(of: incident.harm).joined(separator: words.gap)
     } else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
-      first = wording.because(first, clause(reason.title), .likely)
+      first = wording.because(first, clause(reason.title), .ofInferredCause)
     }
     // The text of an empty service already says how long that lasted.
-    if !main.isEmptyService { text.append(Statement(.state, wording.recovery(from: alike))) }
+    if !main.isEmptyService { text.append(Statement(.state, dropWording.recovery(from: alike))) }
     let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
     return Draft(
       title: title, statements: [Statement(.harm, first)] + text + [Statement(.state, doubt)],
@@ -225,7 +230,9 @@ struct IncidentSummaryBuilder {
   private func unknownOperation() -> Draft {
     Draft(
       title: say(.lateTitle),
-      statements: incident.operations.prefix(1).map { Statement(.harm, wording.describe($0)) },
+      statements: incident.operations.prefix(1).map {
+        Statement(.harm, OperationWording(wording).describe($0))
+      },
       evidence: incident.operations.first?.evidence ?? [])
   }
 

@@ -36,7 +36,8 @@ package struct StatusDocument {
     var blocks: [DocumentBlock] = [.heading(words(WordingStatusTable.title), level: 1)]
     blocks += ([headline, header] + caveats).map { .paragraph($0) }
     if let table = memberTable {
-      blocks.append(wording.areMembersWell ? .paragraph(wording.memberLine) : .table(table))
+      blocks.append(
+        wording.facts.areMembersWell ? .paragraph(MemberTable(wording).line) : .table(table))
     }
     blocks += warnings.map { .paragraph($0) } + repairs.map { .command($0) }
     if !status.instances.isEmpty { blocks.append(.table(table)) }
@@ -50,7 +51,7 @@ package struct StatusDocument {
   var isClear: Bool {
     verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
       && (verdict.expectation != nil
-        || wording.areMembersWell && wording.facts.malfunctions.isEmpty
+        || wording.facts.areMembersWell && wording.facts.malfunctions.isEmpty
           && wording.facts.risks.allSatisfy { $0.severity < .warning })
       && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
   }
@@ -99,14 +100,14 @@ package struct StatusDocument {
     if verdict.heldSince != nil, !hasConsumers {
       caveats.append(words(WordingStatusTable.noConsumers))
     }
-    return caveats + (verdict.outcome == .yes ? wording.skippedErrors() : [])
+    return caveats + (verdict.outcome == .yes ? ScopeNotes(wording).skippedErrors() : [])
   }
 
   // MARK: members
 
   /// A deploy check that passes is about one instance, so it shows the members only if something is wrong with them.
   private var memberTable: Table? {
-    verdict.expectation != nil && wording.areMembersWell ? nil : wording.memberTable
+    verdict.expectation != nil && wording.facts.areMembersWell ? nil : MemberTable(wording).table
   }
 
   private var ongoingProblems: [Facts.NodeProblem] {
@@ -115,7 +116,7 @@ package struct StatusDocument {
 
   /// The node problems and malfunctions that continue and the risks, each with what to do.
   var warnings: [RichText] {
-    let problems = ongoingProblems.map { wording.warning($0.title, $0.advice) }
+    let problems = ongoingProblems.map { warning(title: $0.title, advice: $0.advice) }
     // In logs, the advice for a node that is down has its malfunction already.
     let malfunctions = wording.facts.malfunctions.filter { one in
       one.restsOnAnswers
@@ -123,15 +124,22 @@ package struct StatusDocument {
     }
     return limited(
       problems
-        + (malfunctions + wording.facts.risks).map { wording.warning($0.title, $0.advice) })
+        + (malfunctions + wording.facts.risks).map { warning(title: $0.title, advice: $0.advice) }
+    )
+  }
+
+  /// The title and the first advice of a risk or a node problem.
+  private func warning(title: Message, advice: [Message]) -> RichText {
+    ([title] + advice.prefix(1)).map { wording.asSentence(wording.localized($0)) }
+      .joined(separator: words.gap)
   }
 
   private var repairs: [String] { ongoingProblems.compactMap(\.command).map(words.text) }
 
   private func memberLines(_ writer: TextWriter) -> [String] {
     let table = memberTable.map { table in
-      wording.areMembersWell
-        ? writer.wrapped(wording.memberLine)
+      wording.facts.areMembersWell
+        ? writer.wrapped(MemberTable(wording).line)
         : TextColumns.table(([table.head] + table.rows).map { $0.map { writer.line($0) } })
     }
     return (table ?? []) + warnings.flatMap { writer.wrapped($0) }

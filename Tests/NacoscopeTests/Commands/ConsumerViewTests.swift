@@ -113,7 +113,7 @@ struct ConsumerViewTests {
     for number in 1...8 { logs["shop\(number)"] = Self.consumerLog(drops: "10:02:00") }
     let report = try analyze(logs).report
     func tracks(_ report: Facts) -> [TimelineChart.NodeTrack] {
-      Wording(report, RenderOptions()).chart(of: report.timelines)?.rows.first?
+      ChartBuilder(Wording(report, RenderOptions())).chart(of: report.timelines)?.rows.first?
         .strips ?? []
     }
     #expect(tracks(report).map(\.title.plainText) == ["nacos1", "cart", "shop1 +7"])

@@ -181,7 +181,7 @@ struct RetentionTests {
     #expect(report.operations.contains { $0.id == issue.operation })
     let ip = try #require(issue.subject.ip)
     #expect(report.evidence.read(issue.evidence).contains { $0.text.contains(ip.unredacted) })
-    let scope = Wording(report, RenderOptions()).scope().map(\.plainText)
+    let scope = ScopeNotes(Wording(report, RenderOptions())).sentences().map(\.plainText)
     #expect(scope.contains { $0.hasPrefix("This report covers the time since ") })
   }
 }

@@ -82,7 +82,8 @@ struct AnswerSummaryTests {
     report.span.from = earlier.interval.from
     report.nodeProblems.insert(earlier, at: 0)
     let sections = Wording(report, .init())
-    let chart = try #require(sections.worstInstanceChart(of: sections.incidents.first))
+    let chart = try #require(
+      IncidentChartBuilder(sections).worstInstanceChart(of: sections.incidents.first))
     #expect(chart.from > start - 60_000)
   }
 

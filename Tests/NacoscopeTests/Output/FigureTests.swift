@@ -19,8 +19,9 @@ struct FigureTests {
     for operation in sections.report.operations
     where operation.isAsked && operation.kind != .online {
       let timelines = sections.report.timelines.filter { $0.subject.isSame(as: operation.subject) }
-      guard let row = sections.chart(of: timelines)?.rows.first, let began = operation.began,
-        let text = sections.sentence(operation)?.plainText
+      guard let row = ChartBuilder(sections).chart(of: timelines)?.rows.first,
+        let began = operation.began,
+        let text = OperationWording(sections).sentence(operation)?.plainText
       else { continue }
       for effect in operation.effects {
         let bars = try #require(row.strips.first { $0.name.plainText == effect.node.unredacted })
@@ -53,8 +54,10 @@ struct FigureTests {
   func incidentCharts(_ fixture: Fixture) {
     for language in Language.allCases {
       let sections = sections(fixture.report, language)
-      for case .picture(let chart) in sections.incidents.flatMap({ sections.chart(of: $0) }) {
-        #expect(TextChartRenderer.lines(chart).count <= Wording.maxIncidentChartLines)
+      for case .picture(let chart) in sections.incidents.flatMap({
+        IncidentChartBuilder(sections).chart(of: $0)
+      }) {
+        #expect(TextChartRenderer.lines(chart).count <= IncidentChartBuilder.maxIncidentChartLines)
         #expect(chart.nodes.allSatisfy { !$0.bars.isEmpty })
       }
     }

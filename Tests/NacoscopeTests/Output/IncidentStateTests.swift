@@ -47,7 +47,8 @@ struct IncidentStateTests {
     #expect(listings.map(\.isOver) == [true, true, true] && incident.isOver)
     #expect(incident.interval.to == listings.compactMap(\.periods.last?.to).max())
     #expect(IncidentSummary(incident, sections).text.plainText.contains("until 06:54:09"))
-    let rows = MarkdownReport.render(sections.chart(of: incident)).split(separator: "\n")
+    let rows = MarkdownReport.render(IncidentChartBuilder(sections).chart(of: incident)).split(
+      separator: "\n")
     // The logs end before node2 and node3 push the removal.
     #expect(rows.filter { $0.hasPrefix("  node") }.map(\.last) == [".", "?", "?"])
   }

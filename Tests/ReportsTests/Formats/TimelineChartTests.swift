@@ -76,7 +76,7 @@ struct TimelineChartTests {
     var options = RenderOptions()
     options.language = language
     let sections = Wording(report.withWrongListings, options)
-    return sections.chart(of: sections.report.timelines).map {
+    return ChartBuilder(sections).chart(of: sections.report.timelines).map {
       TextChartRenderer.lines($0).map(\.plainText)
     } ?? []
   }
@@ -130,7 +130,8 @@ struct TimelineChartTests {
     (incident.nodeProblems, incident.subjects) = (
       report.nodeProblems, [report.timelines[0].subject]
     )
-    let blocks = Wording(report.withWrongListings, RenderOptions()).chart(of: incident)
+    let blocks = IncidentChartBuilder(Wording(report.withWrongListings, RenderOptions()))
+      .chart(of: incident)
     let text = MarkdownReport.render(blocks)
     #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
   }

@@ -32,7 +32,9 @@ struct IncidentPartsTests {
     var incident = incident
     incident.wrongListings = sections.report.wrongListings.filter { $0.subject.port != nil }
     incident.harm = Harm(incident.wrongListings)
-    return sections.items(role, of: sections.statements(of: incident)).map(\.plainText)
+    return StatementBuilder(sections).items(
+      role, of: StatementBuilder(sections).statements(of: incident)
+    ).map(\.plainText)
   }
 
   private func impact(_ sections: Wording) -> [String] {
@@ -147,7 +149,9 @@ struct IncidentPartsTests {
 
   private func actions(_ incident: Incident, _ sections: Wording) -> [DocumentBlock] {
     IncidentActions(
-      incident, followUp: sections.items(.action, of: sections.statements(of: incident)), sections
+      incident,
+      followUp: StatementBuilder(sections).items(
+        .action, of: StatementBuilder(sections).statements(of: incident)), sections
     ).blocks
   }
 
@@ -211,7 +215,8 @@ struct IncidentPartsTests {
     var pause = Facts.NodeProblem(
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
     pause.text = .init("west wrote no logs for 5 s.")
-    let statements = sections().statements(of: Incident(kind: .nodeProblem, nodeProblems: [pause]))
+    let statements = StatementBuilder(sections()).statements(
+      of: Incident(kind: .nodeProblem, nodeProblems: [pause]))
     #expect(statements.filter { $0.text.plainText == pause.text.en }.map(\.role) == [.cause])
     #expect(statements.map(\.role) == statements.map(\.role).sorted())
   }

@@ -324,7 +324,9 @@ struct IncidentTests {
     }
     let sections = sections
     let sentences = sections.incidents.map { incident in
-      sections.statements(of: incident).map(\.text.plainText).filter { $0.contains(" slowed ") }
+      StatementBuilder(sections).statements(of: incident).map(\.text.plainText).filter {
+        $0.contains(" slowed ")
+      }
     }
     #expect(sentences.map(\.count) == [1, 1] && Set(sentences).count == 2)
   }
@@ -336,7 +338,9 @@ struct IncidentTests {
       one.titleFields = ["peer": "nacos-\(number):8848"]
       return one
     }
-    #expect(sections.similarSuffix(findings[0], in: findings).plainText == " (also nacos-2:8848)")
+    #expect(
+      SimilarFindingsWording(sections).similarSuffix(findings[0], in: findings).plainText
+        == " (also nacos-2:8848)")
   }
 
   @Test("without an incident, the title names the standing risk")

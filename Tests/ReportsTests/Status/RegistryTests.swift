@@ -130,7 +130,7 @@ struct RegistryTests {
 
   @Test("without publishers, the start of one member delays a pass, and an election does not")
   func recentStart() {
-    func outcome(changedAtSeconds: [Int64]) -> StatusVerdict.Outcome {
+    func outcome(changedAtSeconds: [Int64]) -> StatusOutcome {
       var registry = Registry()
       read(&registry, atSecond: 0) { members in
         for index in members.indices {
@@ -161,8 +161,9 @@ struct RegistryTests {
             isOver: true)
         ]
       }
-      let check = DeployCheck(StatusExpectation(.offline, of: "10.6.1.1:80"), report, service: nil)
-      return Redactor.verbatim.both(check.evaluate().headline).en
+      let expectation = StatusExpectation(.offline, of: "10.6.1.1:80")
+      let verdict = StatusVerdict(report, StatusQuery(), expecting: expectation)
+      return Redactor.verbatim.both(verdict.headline).en
     }
     #expect(headline(changedAtSeconds: [-900, -900, -60]).contains("restart of 10.0.0.3"))
     let ambiguous: [Int64] = [-900, -61, -60]

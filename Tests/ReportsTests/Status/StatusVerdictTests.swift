@@ -52,8 +52,8 @@ struct StatusVerdictTests {
     arguments: [
       (.online, .no, .yes), (.unhealthy, .no, .no), (.offline, .yes, .no), (.gone, .yes, .no),
       (.hidden, .yes, .no), (.unknown, .unknown, .unknown),
-    ] as [(ListingState, StatusVerdict.Outcome, StatusVerdict.Outcome)])
-  func states(state: ListingState, offline: StatusVerdict.Outcome, online: StatusVerdict.Outcome) {
+    ] as [(ListingState, StatusOutcome, StatusOutcome)])
+  func states(state: ListingState, offline: StatusOutcome, online: StatusOutcome) {
     #expect(verdict(report(row([.offline, state]))).outcome == offline)
     #expect(verdict(report(row([.offline, .gone], consumer: state))).outcome == offline)
     #expect(verdict(report(row([.online, state])), .online).outcome == online)
@@ -105,7 +105,7 @@ struct StatusVerdictTests {
 
   @Test("without an expectation, a disagreement fails and a filter must match")
   func agreement() {
-    func outcome(_ report: Facts) -> StatusVerdict.Outcome {
+    func outcome(_ report: Facts) -> StatusOutcome {
       StatusVerdict(report, StatusQuery(service: "billing"), expecting: nil).outcome
     }
     #expect(outcome(report(row([.offline, .gone], consumer: .hidden))) == .yes)

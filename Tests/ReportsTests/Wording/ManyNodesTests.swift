@@ -123,12 +123,12 @@ struct ManyNodesTests {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
     let sections = Wording(report, RenderOptions())
-    let picture = try #require(sections.chart(of: []))
+    let picture = try #require(ChartBuilder(sections).chart(of: []))
     #expect(picture.nodes.map(\.title.plainText) == ["node6 +44", "node1"])
     #expect(picture.nodesLeftOut.isEmpty)
     report.nodeProblems = (1...50).map { Self.hole($0, after: Int64($0) * 11) }
     let many = try #require(
-      Wording(report, RenderOptions()).chart(of: []))
+      ChartBuilder(Wording(report, RenderOptions())).chart(of: []))
     #expect(many.nodes.count == 12)
     let drawn = many.nodes.reduce(0) { $0 + 1 + $1.others }
     #expect(

@@ -1,0 +1,58 @@
+import Primitives
+
+/// The figures at the top of the page.
+struct KeyFigures: SectionBuilder {
+  let wording: Wording
+
+  /// The time of an incident, up to the end of the logs if it is not over; nil if the logs have no times.
+  func period(of incident: Incident) -> ClosedRange<Int64>? {
+    guard let from = incident.interval.from, clock.isKnown(from) else { return nil }
+    return from...max(from, (incident.isOver ? incident.interval.to : facts.span.to) ?? from)
+  }
+
+  /// The failed calls, duration, services and nodes of all incidents; time in which several overlap counts once.
+  func figures() -> [(value: RichText, label: RichText)] {
+    let incidents = wording.incidents
+    let findings = incidents.flatMap(\.findings)
+    let calls = facts.failedCalls.callCount
+    let hasConsumers =
+      calls > 0 || facts.input.logs == .applications || !facts.applications.isEmpty
+    var figures: [(value: RichText, label: RichText)] = [
+      hasConsumers
+        ? ("\(calls)", words(WordingPage.failedCalls)) : ("?", words(WordingPage.noConsumerLogs))
+    ]
+    let periods = incidents.compactMap(period(of:)).sorted(on: \.lowerBound, by: <)
+    var total: Int64 = 0
+    var end = Int64.min
+    for period in periods where period.upperBound > end {
+      total += period.upperBound - max(end, period.lowerBound)
+      end = period.upperBound
+    }
+    if total >= 500 {
+      let label: WordingPage =
+        incidents.allSatisfy(\.isOver)
+        ? .duration(count: incidents.count) : .durationSoFar(count: incidents.count)
+      figures.append((words(RoundedDuration(total, wholeSeconds: true)), words(label)))
+    }
+    let faults = findings.filter { $0.severity >= .warning }
+    let harm = Harm(facts.wrongListings)
+    if !harm.isEmpty {
+      figures.append(("\(harm.instanceCount)", words(WordingPage.affectedInstances)))
+    }
+    let others =
+      harm.isEmpty
+      ? incidents.flatMap(\.subjects) + faults.map(\.subject)
+      : faults.filter { $0.calls != nil || $0.isEmptyService }.map(\.subject)
+    let subjects = harm.rows.map(\.subject) + others
+    let services = Set(subjects.filter { $0.service != nil }.map(\.listedService))
+    figures.append(("\(services.count)", words(WordingPage.affectedServices)))
+    guard facts.input.logs != .applications else { return figures }
+    let nodes = Set(
+      incidents.flatMap { $0.nodeProblems.flatMap(\.nodes) + $0.unresolvedIssues.flatMap(\.nodes) }
+        + faults.flatMap(\.nodes.affected))
+    let count = facts.nodes.count { nodes.contains($0.id) }
+    return figures + [
+      ("\(count)", words(WordingPage.affectedNodes(all: facts.nodes.count)))
+    ]
+  }
+}

@@ -1,0 +1,100 @@
+import Primitives
+
+/// Lays out the HTML report: verdict, key figures, members and chart, then tasks, incidents and collapsed details.
+struct PageBuilder: SectionBuilder {
+  /// The maximum number of card items and of instance table rows; the JSON report has them all.
+  static let maxRows = 200
+  /// The maximum number of members that are not folded; more would push the chart off the screen.
+  private static let maxOpenMembers = 5
+  /// In longer logs an incident is too narrow in the main chart, and gets a chart of its own.
+  private static let maxSingleChartMs = OwnDuration.minutes(15)
+
+  let wording: Wording
+
+  func page() -> HTMLPage {
+    let answer = ShortAnswer(wording)
+    let toDo = TaskCards(wording).cards(wording.tasks.filter(\.isCertain))
+    let toCheck = TaskCards(wording).cards(wording.tasks.filter { !$0.isCertain })
+    let postMortem = PostMortem(wording)
+    var page = HTMLPage(
+      title: words(WordingHeading.report), headline: answer.verdict.headline,
+      tone: bandTone(answer.verdict),
+      notes: postMortem.closing + [.paragraph(answer.header + ScopeNotes(wording).clockNote())]
+        + postMortem.caveats,
+      wording: members() + ActivitySection(wording).build())
+    if !wording.incidents.isEmpty {
+      page.title = .strong(answer.verdict.headline)
+      page.headline = postMortem.title
+      page.figures = KeyFigures(wording).figures()
+      if !postMortem.isVerdictOnMain {
+        // The band must not suggest that the tasks come from the incident that it names.
+        page.title = postMortem.chapters[0].facts
+        page.tone = .warning
+        page.notes.insert(.paragraph(postMortem.verdict), at: 0)
+      }
+    }
+    for (title, cards, tone) in [
+      (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
+    ] where !cards.isEmpty {
+      page.wording.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
+    }
+    page.wording +=
+      incidents(postMortem) + InstanceTable(wording).build()
+      + HTMLPage.wording(KnownProblemsSection(wording).blocks())
+    for case .part(let title, _, let blocks) in Appendix(wording).parts {
+      page.wording.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
+    }
+    page.wording += HTMLPage.wording(
+      EvidenceSection(wording).evidence(citedBy: page.blocks), areOpen: false)
+    return page
+  }
+
+  /// The colour of the band, which is green only if there was no incident and no call failed.
+  private func bandTone(_ verdict: ShortAnswer.Verdict) -> SemanticColor? {
+    switch verdict.state {
+    case .toDo, .toCheck: verdict.tone
+    case .over, .well:
+      wording.incidents.isEmpty && facts.failedCalls.callCount == 0 ? .shown : .notice
+    case .unknown: nil
+    }
+  }
+
+  /// The table of members; of many, those with a fault come first and the rest is folded.
+  private func members() -> [HTMLPage.Section] {
+    guard let table = MemberTable(wording).table else { return [] }
+    var blocks = [DocumentBlock.table(table)]
+    if table.rows.count > Self.maxOpenMembers {
+      let all = zip(facts.members, table.rows)
+      let rows = (all.filter { !$0.0.isWell } + all.filter { $0.0.isWell }).map(\.1)
+      let rest = Table(head: table.head, rows: Array(rows[Self.maxOpenMembers...]))
+      blocks = [
+        .table(Table(head: table.head, rows: Array(rows[..<Self.maxOpenMembers]))),
+        .folded(label: words(WordingPage.more(count: rest.rows.count)), [.table(rest)]),
+      ]
+    }
+    return [HTMLPage.Section(title: words(WordingMembers.title), content: .blocks(blocks))]
+  }
+
+  /// The parts of a single incident as sections, or an overview and a section for each of several.
+  private func incidents(_ postMortem: PostMortem) -> [HTMLPage.Section] {
+    guard let main = postMortem.chapters.first else {
+      return [.init(title: words(WordingPage.happened), content: .blocks(postMortem.routineEvents))]
+    }
+    let isLong = (facts.span.to ?? 0) - (facts.span.from ?? 0) > Self.maxSingleChartMs
+    // The cards already have the tasks.
+    let detail = IncidentChapter.Detail(
+      maxServices: Self.maxRows, hasChart: isLong, hasTasks: false)
+    guard wording.incidents.count > 1 else {
+      var blocks = main.parts(level: 2, detail)
+      blocks.insert(.paragraph(main.facts), at: 1)
+      return HTMLPage.wording(blocks)
+    }
+    let parts = postMortem.chapters.map {
+      HTMLPage.Section(
+        title: $0.title, content: .blocks([.paragraph($0.facts)] + $0.parts(level: 3, detail)),
+        isOpen: $0.incident.rank == 0)
+    }
+    return [.init(title: words(WordingPage.incidents), content: .blocks(postMortem.overview))]
+      + parts
+  }
+}

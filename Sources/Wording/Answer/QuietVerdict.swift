@@ -1,0 +1,49 @@
+import Primitives
+
+/// Words the verdict on a report without findings.
+struct QuietVerdict: SectionBuilder {
+  private static let maxMeanings = 4
+
+  let wording: Wording
+
+  var verdict: ShortAnswer.Verdict {
+    func well(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .well, headline: says) }
+    func unknown(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .unknown, headline: says) }
+    return switch AllClearCheck(facts) {
+    case .nothingWrong: well(words(WordingNote.nothingWrong))
+    case .nothingWrongLately: well(words(WordingNote.nothingWrongLately))
+    case .noTask: well(words(WordingVerdict.noTask))
+    case .answersAgree(let nodes, let count) where nodes > 1:
+      well(words(WordingRegistry.agree(count: count, nodes: nodes)))
+    case .answersAgree(_, let count): well(words(WordingRegistry.single(count: count)))
+    case .memberListsAgree: well(words(WordingList.membersAgree))
+    case .instanceListsAgree: well(words(WordingList.agree(count: facts.responses.nodes)))
+    case .rejectedInput: unknown(words(WordingScope.rejectedInput))
+    case .nothingRead: unknown(words(WordingNote.nothingRead))
+    case .allFiltered: unknown(words(WordingScope.nothingLeft))
+    case .onlyCollections: unknown(words(WordingScope.onlyCollections))
+    case .onlyRequests: unknown(words(WordingScope.onlyRequests))
+    case .incomplete: unknown(words(WordingVerdict.incomplete))
+    case .notUnderstood(let records, let missed):
+      unknown(words(WordingScope.notUnderstood(records: records, unknown: missed)))
+    case .nothingInRest: unknown(words(WordingScope.nothingInRest))
+    case .missingAnswers: unknown(wording.localized(facts.missingAnswers ?? Message()))
+    case .notComparable: unknown(words(WordingList.notComparable))
+    case .tooFewLines: unknown(words(meanings))
+    }
+  }
+
+  /// What the few lines of the input mean.
+  private var meanings: WordingScope {
+    let harmless = Set(facts.harmless.map(\.pattern))
+    let all = facts.meanings.prefix(Self.maxMeanings).map { meaning in
+      let says = wording.localized(meaning.says)
+      return words(
+        harmless.contains(meaning.pattern)
+          ? WordingScope.meansNoHarm(count: meaning.count, says: says)
+          : .means(count: meaning.count, says: says))
+    }.joined(separator: words.semicolon)
+    // A user who asks about shutdown lines did not expect the shutdown.
+    return facts.shutdown == nil ? .tooFew(meanings: all) : .stopped(meanings: all)
+  }
+}

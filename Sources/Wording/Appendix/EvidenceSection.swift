@@ -1,0 +1,24 @@
+import Primitives
+
+/// The log lines that a document cites.
+struct EvidenceSection: SectionBuilder {
+  /// The maximum number of characters shown of a cited line.
+  private static let maxLineLength = 800
+
+  let wording: Wording
+
+  /// The evidence section, with the log lines that `blocks` link to.
+  func evidence(citedBy blocks: [DocumentBlock]) -> [DocumentBlock] {
+    let lines = citedLines(in: blocks)
+    return lines.isEmpty ? [] : wording.section(.evidence, [.evidence(lines)])
+  }
+
+  func citedLines(in blocks: [DocumentBlock]) -> [CitedLine] {
+    facts.evidence.read(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
+      CitedLine(
+        id: item.id,
+        location: "\(words(item.node)) \(words.location(words.code(item.location), of: item))",
+        text: words.text(item.text).clipped(to: Self.maxLineLength))
+    }
+  }
+}

@@ -1,0 +1,90 @@
+import Primitives
+
+/// The table of members, and the line that stands for it while all is well.
+struct MemberTable: SectionBuilder {
+  typealias Column = (title: WordingMembers, cell: (Facts.Member) -> RichText?)
+
+  let wording: Wording
+
+  /// The columns after the node's name that have a value for some member.
+  var columns: [Column] {
+    let all: [Column] = [
+      (.version, { $0.version.map { words($0) } }), (.seenAs, seenAs), (.raft, role),
+      (.instances, { $0.instanceCount.map { "\($0)" } }),
+      (.connections, { $0.connectionCount.map { "\($0)" } }), (.stall, stall),
+    ]
+    return all.filter { column in facts.members.contains { column.cell($0) != nil } }
+  }
+
+  /// Nil if the input shows nothing about members beyond the name of one node.
+  var table: Table? {
+    let columns = self.columns
+    guard !columns.isEmpty, facts.members.count > 1 || facts.registry != nil else { return nil }
+    return Table(
+      head: [words(WordingMembers.node)] + columns.map { words($0.title) },
+      rows: facts.members.map { member in
+        [words(member.node)] + columns.map { $0.cell(member) ?? "–" }
+      })
+  }
+
+  /// A line such as "3 members, all UP · raft leader node1, term 2 · 14 connections".
+  var line: RichText {
+    let members = facts.members
+    let areUp = members.allSatisfy {
+      !$0.seenAs.isEmpty && $0.seenAs.allSatisfy { $0.state == .up }
+    }
+    let count: WordingMembers =
+      areUp ? .allUp(count: members.count) : .noneMissed(count: members.count)
+    var parts = [words(members.count == 1 ? .single : count)]
+    if let leader = members.first(where: { $0.role == .leader }), let term = leader.term {
+      parts.append(words(WordingMembers.leaderIs(node: leader.node, term: term)))
+    }
+    if case let counts = members.compactMap(\.connectionCount), counts.count == members.count {
+      parts.append(words(WordingMembers.connectionCount(count: counts.reduce(0, +))))
+    }
+    parts += stalledNodes.prefix(Wording.maxNames).map {
+      words(WordingMembers.longestStall(node: $0.node, time: RoundedDuration($0.durationMs)))
+    }
+    return parts.joined(separator: " · ")
+  }
+
+  /// The nodes that stalled recently, the longest stall first.
+  private var stalledNodes: [(node: InputText, durationMs: Int64)] {
+    facts.nodes.map { (node: $0.id, durationMs: $0.longestRecentStallMs ?? 0) }
+      .filter { $0.durationMs > 0 }.sorted(on: \.durationMs, by: >)
+  }
+
+  private func stall(_ member: Facts.Member) -> RichText? {
+    guard let durationMs = facts.longestRecentStallMs(of: member), !stalledNodes.isEmpty else {
+      return nil
+    }
+    return durationMs == 0
+      ? words(WordingMembers.noStall) : .toned(words(RoundedDuration(durationMs)), .warning)
+  }
+
+  private func seenAs(_ member: Facts.Member) -> RichText? {
+    let groups = member.seenAs.grouped(by: \.state)
+    var parts = groups.map { group -> RichText in
+      let state = group[0].state
+      let name: RichText =
+        switch state {
+        case nil: words(WordingMembers.unlisted)
+        case .unknown: words(WordingMembers.notMissed)
+        case let state?: RichText(own: state.rawValue)
+        }
+      let text =
+        groups.count == 1
+        ? name : name + words.colon + wording.abbreviatedNodes(group.map(\.observer))
+      return .toned(text, state?.isMissed == false ? nil : .critical)
+    }
+    if member.isSilent { parts.append(.toned(words(WordingMembers.noAnswer), .critical)) }
+    return parts.isEmpty ? nil : parts.joined(separator: " · ")
+  }
+
+  private func role(_ member: Facts.Member) -> RichText? {
+    guard let role = member.role else { return nil }
+    let name = RichText.toned(words(role), role == .leader || role == .follower ? nil : .critical)
+    return member.term.map { words(WordingMembers.withTerm(role: name, term: $0)) }
+      ?? name
+  }
+}

@@ -1,0 +1,89 @@
+import Primitives
+
+/// Notes on the report's coverage, for users who read only the short answer.
+struct ScopeNotes: SectionBuilder {
+  let wording: Wording
+
+  /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
+  func sentences() -> [RichText] {
+    var sentences = facts.unreadNodes.map { unread in
+      let says = WordingScope.unreadNode(
+        node: unread.node, reason: wording.localized(unread.reason))
+      return RichText.strong(wording.asSentence(words(says)))
+    }
+    if !sentences.isEmpty, !facts.nodes.isEmpty {
+      let others = words(WordingScope.othersOnly(nodes: wording.list(facts.nodes.map(\.id))))
+      sentences[sentences.count - 1] += words.gap + others
+    }
+    sentences += unread()
+    if let narrowedTo = wording.narrowedTo {
+      sentences.append(words(WordingVerdict.about(what: words.code(narrowedTo))))
+    }
+    if !facts.otherFilters.isEmpty {
+      let typed = facts.otherFilters.map {
+        RichText.code("\($0.option) \(Escaping.shell(words.text($0.value)))")
+      }.joined(separator: words.listComma)
+      sentences.append(words(WordingScope.filtered(options: typed)))
+    }
+    if facts.isRolling, let from = facts.span.from {
+      sentences.append(words(WordingScope.rolling(time: clock.second(from))))
+    } else if let from = facts.older?.from, let to = facts.older?.to {
+      // The end must be after the last record, even if there is only one.
+      let (from, to) = (
+        TimeFormatter.dateAndTime(from), TimeFormatter.dateAndTime(to + CivilCalendar.second)
+      )
+      let typed = RichText.code("--since '\(from)' --until '\(to)'")
+      sentences.append(words(WordingScope.older(options: typed)))
+    }
+    return sentences
+  }
+
+  /// Sentences about the first few incompletely read inputs, other than whole nodes; empty if no log was read.
+  private func unread() -> [RichText] {
+    let hasOnlyLists = facts.input == .responses || facts.input == .answers
+    guard !facts.nodes.isEmpty || hasOnlyLists else { return [] }
+    let problems = facts.inputProblems.filter { !$0.isUnreadNode }
+    let named = problems.prefix(Wording.maxNames).map { problem -> RichText in
+      let (reason, source) = (wording.localized(problem.message), words.code(problem.source))
+      let says: WordingScope =
+        hasOnlyLists
+        ? .unusable(reason: reason, source: source) : .unread(reason: reason, source: source)
+      return wording.asSentence(words(problem.isFullTable ? .notAnalysed(reason: reason) : says))
+    }
+    let more = problems.count - named.count
+    return named + (more > 0 ? [words(WordingScope.moreUnread(count: more))] : [])
+  }
+
+  /// A note that names the skipped logs with the most error lines; empty if none has any.
+  func skippedErrors() -> [RichText] {
+    let alreadyNamed = Set(facts.inputProblems.map(\.source))
+    let logs = facts.skippedWithErrors.filter { !alreadyNamed.contains($0.file) }
+    guard !logs.isEmpty else { return [] }
+    let names = logs.sorted { $0.errorLines > $1.errorLines }.map(\.file).distinct
+    let files = wording.abbreviatedList(
+      names.map(words.code), Wording.maxNames, separator: words.listComma)
+    let count = logs.reduce(0) { $0 + $1.errorLines }
+    return [words(WordingScope.skippedErrors(count: count, files: files))]
+  }
+
+  /// A note naming the reference clock, if any node's times were corrected.
+  func clockNote() -> RichText {
+    guard facts.nodes.contains(where: \.isCorrected),
+      let node = facts.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
+    else { return RichText() }
+    return " · " + words(WordingNote.timesNote(node: node))
+  }
+
+  /// Notes on the logs that are missing for a check, and on input that could not be read.
+  func limits() -> [RichText] {
+    // A node without subscribers has a push log without pushes; no input is missing there.
+    let withPushLog = Set(
+      facts.nodes.filter { $0.logs.contains { $0.log == LogKind.namingPush.name } }.map(\.id))
+    let nodes = facts.notEvaluable.filter {
+      $0.rule != Rule.syncMissing.rawValue || !withPushLog.contains($0.node ?? "")
+    }.compactMap(\.node)
+    let unread = facts.inputProblems.count
+    return (nodes.isEmpty ? [] : [words(WordingNote.limits(nodes: wording.enumeration(nodes)))])
+      + (unread == 0 ? [] : [words(WordingNote.troublesNote(count: unread))])
+  }
+}
