@@ -118,7 +118,7 @@ let package = Package(
     module("Diagnosis", ["Primitives", "Input", "Analysis", "Detectors", "JSON"]),
     module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis"]),
     module("Documents", ["Primitives"]),
-    module("Wording", ["Primitives", "Explaining", "Diagnosis", "Live", "Documents"]),
+    module("Wording", ["Primitives", "Diagnosis", "Live", "Documents"]),
     module("Outputs", ["Primitives", "Input", "Explaining", "JSON", "Wording"]),
     module("Export", ["Primitives", "Analysis", "Outputs", "CSQLite"]),
     module("Alerts", ["Primitives", "Input", "Outputs"]),

@@ -145,7 +145,7 @@ WordingDoubt:
   stoodStill: {en: 'the node was paused', zh: '该节点停顿'}
 
 # Why the present state of an instance is unknown, or differs from the last request. `{node}` is a node or a consumer.
-enum WordingListing:
+ListingReason:
   partialList:
     en: 'A list that {node} pushed lacks the instance, but no request took it offline. The subscriber may have asked for another Nacos cluster.'
     zh: '{node} 推送的列表中没有该实例，但没有请求将其下线。订阅者可能订阅的是其他 Nacos 集群。'

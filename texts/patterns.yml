@@ -199,14 +199,6 @@ ErrorWords:
     en: 'That is its own address: check that {node} still has it, can resolve its own name and reaches that port. If the machine got a new address, restart {node} and set nacos.inetutils.ip-address. In Kubernetes set publishNotReadyAddresses: true on the headless service.'
     zh: '这是它自己的地址：请确认 {node} 仍使用该地址、能解析自身主机名并可访问该端口。若机器地址已变，请重启 {node} 并设置 nacos.inetutils.ip-address。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses: true。'
 
-# The values in a few pasted lines, after what the lines mean.
-ValueWords:
-  service: {en: 'service {names}', zh: '服务 {names}'}
-  client: {en: 'client {names}', zh: '客户端 {names}'}
-  member: {en: 'node {names}', zh: '节点 {names}'}
-  size: {en: 'list size {sizes}', zh: '列表大小 {sizes}'}
-  empty: {en: 'no instances in the list', zh: '列表中没有实例'}
-
 # The `last-resort` of a pattern, by its risk. The first sentence has the warning, because alerts and the short answer cut advice off.
 RiskWords:
   data:

@@ -407,47 +407,7 @@ enum WordingDone:
   register: {en: '{what} registered through {node}', zh: '{what} 经 {node} 注册'}
   expire: {en: '{node} removed {what}: its client left or sent no heartbeats', zh: '{node} 移除了 {what}：其客户端已断开或停止心跳'}
 
-# Instance lists and other HTTP responses in the input.
-WordingList:
-  header:
-    en: '{count} instance {count|list|lists}, no logs'
-    zh: '{count} 份实例列表，无日志'
-  agree:
-    en: 'The {count} nodes that were asked list the same instances.'
-    zh: '所查询的 {count} 个节点列出的实例一致。'
-  notComparable:
-    en: 'These responses are not enough to compare the nodes: that needs the complete instance list of one service from each node, and at least one instance.'
-    zh: '这些响应不足以比较各节点：需要每个节点上同一服务的完整实例列表，且至少包含一个实例。'
-  askAgain:
-    en: '{reason}. Run `{command}` instead'
-    zh: '{reason}。请改用 `{command}` 查询'
-  refused:
-    en: '{node} refused the request: it needs a valid login'
-    zh: '{node} 拒绝了请求：需要有效的登录'
-  apiRemoved:
-    en: '{node} no longer serves this API, as is the default from Nacos 3.0 on'
-    zh: '{node} 不再提供该接口（Nacos 3.0 起默认如此）'
-  singleInstance:
-    en: 'the details of one instance do not show whether {node} lists it for consumers'
-    zh: '单个实例的详情无法说明 {node} 是否向消费者列出该实例'
-  truncated:
-    en: 'the response of {node} is cut off or is not valid JSON'
-    zh: '{node} 的响应被截断或不是有效的 JSON'
-  noResponse:
-    en: 'no list from {node} follows the command; check that the node is reachable'
-    zh: '命令之后没有 {node} 的列表，请确认该节点可以访问'
-  notAList:
-    en: 'the response of {node} is an error or not an instance list'
-    zh: '{node} 的响应是错误信息，或不是实例列表'
-  noService:
-    en: 'the response of {node} does not identify its service and namespace, so it must be saved with its command'
-    zh: '{node} 的响应无法确定服务和命名空间，需要连同命令一起保存'
-  tooManyNodes:
-    en: 'only the responses of the first {count} nodes were compared'
-    zh: '只比较了前 {count} 个节点的响应'
-  noList:
-    en: 'No log line and no current list shows the state on {node}.'
-    zh: '没有日志或最新的列表能说明 {node} 上的状态。'
+ClusterStatus.ListDoubt:
   onlyDefault:
     en: 'The list of {node} ({source}) may cover only the Nacos cluster DEFAULT, and this instance may be in another. Add its clusterName to the request, or ask all nodes with nacos://.'
     zh: '{node} 的列表（{source}）可能只包含 Nacos 集群 DEFAULT，而该实例可能属于其他集群。请在请求中加上它的 clusterName，或用 nacos:// 询问所有节点。'
@@ -463,6 +423,44 @@ WordingList:
   newerThanLogs:
     en: 'The state on {node} is from its list ({source}), which is newer than the last logged change.'
     zh: '{node} 的状态取自其列表（{source}），该列表晚于日志中的最近一次变更。'
+
+Facts.InputProblem.ResponseFault:
+  refused: {en: '{node} refused the request: it needs a valid login', zh: '{node} 拒绝了请求：需要有效的登录'}
+  apiRemoved:
+    en: '{node} no longer serves this API, as is the default from Nacos 3.0 on'
+    zh: '{node} 不再提供该接口（Nacos 3.0 起默认如此）'
+  singleInstance:
+    en: 'the details of one instance do not show whether {node} lists it for consumers'
+    zh: '单个实例的详情无法说明 {node} 是否向消费者列出该实例'
+  truncated: {en: 'the response of {node} is cut off or is not valid JSON', zh: '{node} 的响应被截断或不是有效的 JSON'}
+  noResponse:
+    en: 'no list from {node} follows the command; check that the node is reachable'
+    zh: '命令之后没有 {node} 的列表，请确认该节点可以访问'
+  notAList: {en: 'the response of {node} is an error or not an instance list', zh: '{node} 的响应是错误信息，或不是实例列表'}
+  noService:
+    en: 'the response of {node} does not identify its service and namespace, so it must be saved with its command'
+    zh: '{node} 的响应无法确定服务和命名空间，需要连同命令一起保存'
+
+# Instance lists and other HTTP responses in the input.
+WordingList:
+  header:
+    en: '{count} instance {count|list|lists}, no logs'
+    zh: '{count} 份实例列表，无日志'
+  agree:
+    en: 'The {count} nodes that were asked list the same instances.'
+    zh: '所查询的 {count} 个节点列出的实例一致。'
+  notComparable:
+    en: 'These responses are not enough to compare the nodes: that needs the complete instance list of one service from each node, and at least one instance.'
+    zh: '这些响应不足以比较各节点：需要每个节点上同一服务的完整实例列表，且至少包含一个实例。'
+  askAgain:
+    en: '{reason}. Run `{command}` instead'
+    zh: '{reason}。请改用 `{command}` 查询'
+  tooManyNodes:
+    en: 'only the responses of the first {count} nodes were compared'
+    zh: '只比较了前 {count} 个节点的响应'
+  noList:
+    en: 'No log line and no current list shows the state on {node}.'
+    zh: '没有日志或最新的列表能说明 {node} 上的状态。'
   listedBySome:
     en: 'The nodes disagree: {subject} is listed only by {nodes}, not by {others}.'
     zh: '各节点不一致：{subject} 仅出现在 {nodes} 的列表中，{others} 没有列出。'
@@ -475,12 +473,6 @@ WordingList:
   weightDiffers:
     en: 'The weight of {subject} on {nodes} differs from that on {others}.'
     zh: '{subject} 在 {nodes} 上的权重与 {others} 不同。'
-  findCause:
-    en: 'It may still get calls. If the lists still differ after a few seconds, check the connections between the nodes (by default ports 8848, 7848 and, from 2.0 on, 9849), and run nacoscope on the logs of all nodes.'
-    zh: '它可能仍被调用。若几秒后列表仍不一致，请检查节点之间的连接（默认端口 8848、7848，2.0 起还有 9849），并用 nacoscope 分析所有节点的日志。'
-  askTogether:
-    en: 'These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.'
-    zh: '这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。'
   deleteAccepted:
     en: 'The DELETE of {subject} {answer}, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.'
     zh: '删除 {subject} 的请求{answer}，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。'
@@ -489,18 +481,9 @@ WordingList:
   protected:
     en: '{subject} has reached its protection threshold on {nodes}: too few instances are healthy, so Nacos returns the unhealthy ones too, marked as healthy.'
     zh: '{subject} 在 {nodes} 上已达到保护阈值：健康实例太少，Nacos 会把不健康的实例也标为健康并一起返回。'
-  checkRealHealth:
-    en: 'The console shows their real health. Start or remove the unhealthy instances, or lower protectThreshold.'
-    zh: '控制台可查看其真实健康状态。请启动或删除不健康的实例，或调低 protectThreshold。'
-  stopOrDisable:
-    en: 'Stop the application, or take the instance offline with enabled=false. Then check the list of each node.'
-    zh: '请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。'
   writeAccepted:
     en: 'The request for {subject} {answer}, but nothing shows that every node has applied it.'
     zh: '针对 {subject} 的请求{answer}，但没有迹象表明每个节点都已生效。'
-  compareLists:
-    en: 'Ask each node for its list, and give the commands with their output to nacoscope.'
-    zh: '请查询每个节点的列表，并把命令和输出一起交给 nacoscope。'
   someInstance:
     en: 'an instance'
     zh: '某个实例'
@@ -742,21 +725,11 @@ WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}
   someNode: {en: 'a node', zh: '某节点'}
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
-  awaitNode:
-    en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
-    zh: '该实例可能仍有流量，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'
-  awaitRaft:
-    en: 'Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.'
-    zh: '暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
-  retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
   onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是该实例仍处于注册状态）。'}
   weightUnknown: {en: 'The command sets the weight to {weight}; edit it if yours differs.', zh: '该命令会把权重设为 {weight}；若实际权重不同，请先修改。'}
   connectionExpires: {en: 'Nacos should drop the old connection by {time}.', zh: 'Nacos 预计在 {time} 前清除旧连接。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
-  awaitRepair:
-    en: 'It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.'
-    zh: '它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。'
 
 # Sentences of the reports.
 WordingNote:
@@ -873,7 +846,7 @@ WordingCoverage:
     zh: '这些记录的延迟超过了 `--wait`，因此排在较新的记录之后参与判断。与之相关的结论可能缺失或不完整；调大 `--wait` 即可按正确顺序处理。'
 
 # Why a file was not read as a log.
-Report.SkipReason:
+Facts.SkipReason:
   unrecognised:
     en: 'In these files no line was recognised as a Nacos log line. If they are Nacos logs, describe their format with `--layout FILE`:'
     zh: '以下文件中没有一行可识别为 Nacos 日志；若确是 Nacos 日志，请用 `--layout FILE` 说明其行格式：'
@@ -896,7 +869,7 @@ WordingTerm:
   notHealed: {en: 'not healed at the end of the logs', zh: '到日志结束未见恢复'}
 
 # How sure it is.
-Report.Verdict:
+Certainty:
   proved: {en: 'proved', zh: '已证实'}
   likely: {en: 'likely', zh: '很可能'}
   possible: {en: 'possible', zh: '可能'}
@@ -904,7 +877,7 @@ Report.Verdict:
   notEvaluable: {en: 'cannot be judged', zh: '无法判断'}
 
 # How bad it is.
-Report.Severity:
+Severity:
   critical: {en: 'critical', zh: '严重'}
   warning: {en: 'warning', zh: '警告'}
   notice: {en: 'notice', zh: '提示'}
@@ -1005,7 +978,7 @@ WordingMaintenance:
   safeFrom: {en: 'Deploys are safe again from {time}.', zh: '{time} 起可以恢复发布。'}
 
 # What a node listed, in a trace.
-Report.Timeline.State:
+Facts.Timeline.State:
   shown: {en: 'online', zh: '上线'}
   offline: {en: 'offline', zh: '下线'}
   gone: {en: 'gone', zh: '不在列表中'}
@@ -1683,7 +1656,7 @@ WordingCalls:
   otherInstances: {en: 'Other failed calls went to {names}.', zh: '另有失败的调用发往 {names}。'}
 
 # Failed calls: the next step for each cause and library.
-enum WordingCallAdvice:
+Facts.FailedCalls.Step:
   deregisterFirst: {en: 'Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.', zh: '停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。'}
   checkCrash: {en: 'Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.', zh: '查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。'}
   fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止进程。'}
@@ -1737,7 +1710,7 @@ WordingMembers:
     en: '{count} more {count|instance is|instances are} missing on that node only; `--all` lists them.'
     zh: '另有 {count} 个实例仅在该节点上缺失；可用 `--all` 列出。'
 
-Report.Member.Role:
+Facts.Member.Role:
   leader: {en: 'leader', zh: 'Leader'}
   follower: {en: 'follower', zh: 'Follower'}
   behind: {en: 'behind', zh: '落后'}
@@ -1954,3 +1927,11 @@ WordingTraffic:
   untimed: {en: 'the lines have no times', zh: '日志没有时间'}
   regular: {en: '{count} times, every {interval}', zh: '{count} 次，每 {interval} 一次'}
   irregular: {en: '{count} times, up to {longest} apart', zh: '{count} 次，最长间隔 {longest}'}
+
+# The values in a few pasted lines, after what the lines mean.
+WordingValue:
+  service: {en: 'service {names}', zh: '服务 {names}'}
+  client: {en: 'client {names}', zh: '客户端 {names}'}
+  member: {en: 'node {names}', zh: '节点 {names}'}
+  size: {en: 'list size {sizes}', zh: '列表大小 {sizes}'}
+  empty: {en: 'no instances in the list', zh: '列表中没有实例'}

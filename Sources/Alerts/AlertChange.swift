@@ -29,7 +29,7 @@ package struct AlertChange: Sendable, Equatable {
   package init() {}
 
   package init(
-    _ finding: Facts.Finding, _ kind: FindingChange, line: [UInt8], _ redactor: Redactor
+    _ finding: Facts.Finding, _ texts: ProblemTexts, _ kind: FindingChange, line: [UInt8], _ redactor: Redactor
   ) {
     id = finding.id
     self.kind = kind
@@ -41,8 +41,8 @@ package struct AlertChange: Sendable, Equatable {
     let handler = nodes.to ?? nodes.executed ?? nodes.operated ?? ""
     node = (nodes.affected.isEmpty ? [handler] : nodes.affected).map { redactor($0) }.joined(
       separator: ",")
-    title = redactor.both(finding.headline)
-    if kind.hasAdvice(for: finding), let first = finding.advice.first {
+    title = redactor.both(texts.headline(of: finding))
+    if kind.hasAdvice(for: finding), let first = texts.advice.first {
       advice = redactor.both(first)
     }
     self.line = line
@@ -50,7 +50,7 @@ package struct AlertChange: Sendable, Equatable {
 
   /// Creates the change of a whole incident, for a chat.
   package init(_ alert: FollowMessage.Alert, _ redactor: Redactor) {
-    self.init(alert.finding, alert.change, line: [], redactor)
+    self.init(alert.finding, ProblemTexts(advice: [alert.advice].compactMap(\.self)), alert.change, line: [], redactor)
     (title, time, summary) = (alert.title, alert.time, alert.summary)
   }
 

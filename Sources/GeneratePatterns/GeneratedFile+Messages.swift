@@ -7,9 +7,9 @@ extension GeneratedFile {
   ///
   /// The cases of an enum share one function with the placeholders of all their texts.
   static func topics(
-    _ reader: BilingualTextReader, in folder: String, _ imports: String, as name: String = "Wording"
+    _ reader: BilingualTextReader, in folder: String, imports: String = "", as name: String = "Wording"
   ) throws(YamlFileError) -> GeneratedFile {
-    var text = head(reader.file.name, imports + "\nimport Primitives")
+    var text = head(reader.file.name, imports + "import Primitives")
     for topic in reader.file.root.entries ?? [] {
       let keys = (topic.value.entries ?? []).map(\.key)
       let texts = try keys.map { key throws(YamlFileError) in try reader.text(key, in: topic.value)
@@ -59,7 +59,7 @@ extension GeneratedFile {
     text += try function(
       "texts", ["title": "title", "text": "text", "advice": "advice", "ongoingTitle": "ongoing"])
     text += try function("textsForMany", ["title": "many", "advice": "manyAdvice"])
-    return GeneratedFile(path: "Sources/Reports/\(type)+Generated.swift", text: text + "}\n")
+    return GeneratedFile(path: "Sources/Wording/\(type)+Generated.swift", text: text + "}\n")
   }
 
   /// Generates the table of the texts in reports that read differently for a standalone server.
@@ -79,7 +79,7 @@ extension GeneratedFile {
       }
     }
     return GeneratedFile(
-      path: "Sources/Reports/StandaloneWording+Generated.swift",
+      path: "Sources/Wording/StandaloneWording+Generated.swift",
       text: head("the files under texts/", "import Primitives\n\nenum StandaloneWording {")
         + "  static let templates: [Bilingual: Bilingual] = [\(lines(rows))]\n}\n")
   }

@@ -20,15 +20,13 @@ extension GeneratedFile {
     var reader = try BilingualTextReader(yaml, parts: yaml.root["parts"])
     // These words become a part of the advice of patterns.
     reader.keepsDirectives = file.name == "texts/patterns.yml"
-    let (primitives, rules) = (
-      "import Primitives", "package import Analysis\npackage import Detectors"
-    )
+    let primitives = "import Primitives"
     switch file.name {
     case "texts/causes.yml":
-      return try topics(reader, in: "Reports", rules, as: "WordingCauses")
-    case "texts/reports.yml": return try topics(reader, in: "Reports", rules)
+      return try topics(reader, in: "Wording", as: "WordingCauses")
+    case "texts/reports.yml": return try topics(reader, in: "Wording")
     case "texts/alerts.yml":
-      return try topics(reader, in: "Alerts", "package import Reports")
+      return try topics(reader, in: "Alerts", imports: "package import Outputs\n")
     case "texts/syntax.yml":
       return try messages(reader, in: "Primitives", "", access: "package ")
     case "texts/patterns.yml":
@@ -41,7 +39,7 @@ extension GeneratedFile {
     case "texts/receivers.yml": return try messages(reader, in: "Alerts", primitives)
     case "texts/command-line.yml": return try commandLine(reader)
     case "texts/node-problems.yml": return try problems(reader, as: "WordingNodeProblem")
-    case "texts/issues.yml": return try problems(reader, as: "WordingIssue")
+    case "texts/issues.yml": return try topics(reader, in: "Wording", as: "WordingIssue")
     case "texts/events.yml": return try events(reader)
     default: throw GenerationError(description: "\(file.name): nothing is made of this file")
     }

@@ -405,11 +405,12 @@ package struct BatchRun {
       analyzer: analyzer, countsSkipped: true, savedLists: transcripts.map(\.path))
     var report = facts.report(texts())
     for (file, history) in stored where history == nil {
-      report.inputProblems.append(.init(InputText(file.text), WordingPod.unreadable))
+      report.inputProblems.append(.init(InputText(file.text), .unreadablePods))
     }
     let until = facts.instant(plan.until)?.milliseconds
-    if !transcripts.isEmpty { report.merge(transcripts, until: until) }
-    report.merge(storedAnswers: registries, until: until, withFindings: plan.reportsDifferences)
+    if !transcripts.isEmpty { report = report.applying(transcripts, until: until) }
+    let answers = registries.map { (InputText($0.text), Registry(file: $0)) }
+    report = report.applying(stored: answers, until: until, withFindings: plan.reportsDifferences)
     if hasLists { report.status = plan.status.flatMap { report.status?.selecting($0) } }
     report.clusters = discovery.clusters.map { $0.map { InputText($0) } }
     return report

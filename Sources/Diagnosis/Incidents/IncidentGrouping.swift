@@ -64,7 +64,7 @@ struct IncidentGrouping {
   private func isWorthReporting(_ incident: Incident) -> Bool {
     // The operator of a single server already knows about its orderly restarts.
     let hasProblem = incident.nodeProblems.contains {
-      scope.writers.count > 1 || $0.kind != .down || !$0.isOver || !$0.advice.isEmpty
+      scope.writers.count > 1 || !$0.isUneventfulOutage
     }
     let hasLag = incident.operations.contains { operation in
       operation.effects.compactMap(\.lag).contains {

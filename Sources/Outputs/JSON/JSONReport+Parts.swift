@@ -37,7 +37,7 @@ extension JSONWriter {
     member("lossy", log.lossy)
   }
 
-  mutating func operation(_ operation: Facts.Operation) {
+  mutating func operation(_ operation: Facts.Operation, _ reasons: CauseReasons) {
     member("id", operation.id)
     member("kind", operation.kind)
     member("subject", operation.subject)
@@ -57,7 +57,7 @@ extension JSONWriter {
       }
     }
     objects("effects", operation.effects) { $0.effect($1) }
-    objects("differential", operation.differential) { $0.cause($1) }
+    objects("differential", operation.differential) { $0.cause($1, reasons) }
     objects("candidates", operation.candidates) { json, candidate in
       json.member("kind", candidate.kind)
       json.member("subject", candidate.subject)
@@ -93,10 +93,10 @@ extension JSONWriter {
     member("evidence", effect.evidence)
   }
 
-  private mutating func cause(_ cause: Facts.Cause) {
+  private mutating func cause(_ cause: Facts.Cause, _ reasons: CauseReasons) {
     member("cause", cause.cause.rawValue)
     member("verdict", cause.verdict.rawValue)
-    member("because", repeated: cause.because)
+    member("because", repeated: reasons[cause.reason])
     member("evidence", cause.evidence)
   }
 
@@ -120,13 +120,11 @@ extension JSONWriter {
   }
 
   /// Writes a finding; `known` is the reason from a matching `--known` entry, if any.
-  mutating func finding(_ finding: Facts.Finding, known: InputText?) {
+  mutating func finding(_ finding: Facts.Finding, known: InputText?, _ reasons: CauseReasons) {
     head(of: finding)
     counts("measured", pairs: finding.measured.map { ($0.rawValue, $1) })
-    member("title", finding.title)
-    member("text", finding.text)
-    member(advice: finding.advice)
-    objects("alternatives", finding.alternatives) { $0.cause($1) }
+    members(finding.texts)
+    objects("alternatives", finding.alternatives) { $0.cause($1, reasons) }
     member("evidence", finding.evidence)
     member("references", finding.references)
     if !finding.instances.isEmpty {
@@ -139,14 +137,20 @@ extension JSONWriter {
     member("known", known)
   }
 
-  mutating func incident(_ incident: Facts.FindingGroup) {
-    member("id", incident.id)
-    member("number", incident.number)
-    member("severity", incident.severity)
-    member("interval", incident.interval)
-    member("title", incident.title)
-    objects("subjects", incident.subjects) { $0.subject($1) }
-    member("findings", incident.findings)
+  private mutating func members(_ texts: ProblemTexts) {
+    member("title", texts.title)
+    member("text", texts.text)
+    member(advice: texts.advice)
+  }
+
+  mutating func incident(_ group: FindingGroup) {
+    member("id", group.id)
+    member("number", group.number)
+    member("severity", group.incident.severity)
+    member("interval", group.interval)
+    member("title", group.title)
+    objects("subjects", group.subjects) { $0.subject($1) }
+    member("findings", group.findings)
   }
 
   mutating func wrongListing(_ row: Facts.WrongListing, in incident: String) {
@@ -183,9 +187,7 @@ extension JSONWriter {
         json.member("raft", link.raft.rawValue)
       }
     }
-    member("title", one.title)
-    member("text", one.text)
-    member(advice: one.advice)
+    members(one.texts)
     member("evidence", one.evidence)
     objects("lacking", one.missingInstances) { json, lack in
       json.member("nodes", lack.nodes)
@@ -244,7 +246,7 @@ extension JSONWriter {
     member("to", at: stretch.to)
     member("state", stretch.state.word)
     member("certain", !stretch.evidence.isEmpty)
-    member("reason", repeated: stretch.reason)
+    member("reason", repeated: stretch.reason?.message)
     member("evidence", stretch.evidence)
   }
 
@@ -332,5 +334,20 @@ extension JSONWriter {
     member("at", at: item.at)
     member("written", item.written)
     member("text", item.text)
+  }
+}
+
+/// Words each distinct reason for the verdict of a cause once; every operation has a dozen, and few differ.
+final class CauseReasons {
+  private let isStandalone: Bool
+  private var messages: [Facts.Cause.Reason: Message] = [:]
+
+  init(isStandalone: Bool) { self.isStandalone = isStandalone }
+
+  subscript(reason: Facts.Cause.Reason) -> Message {
+    if let known = messages[reason] { return known }
+    let message = reason.message.worded(isStandalone: isStandalone)
+    messages[reason] = message
+    return message
   }
 }

@@ -19,16 +19,17 @@ package enum JSONReport {
   /// in memory.
   /// - Complexity: O(size of the report)
   package static func write(
-    _ facts: Facts, _ options: RenderOptions = RenderOptions(), to write: ([UInt8]) -> Bool
+    _ diagnosis: Diagnosis, _ options: RenderOptions = RenderOptions(), to write: ([UInt8]) -> Bool
   ) {
     var writer = JSONWriter(Redactor(options), openDepth: 2)
-    writer.document(facts, write)
+    writer.document(diagnosis, write)
   }
 }
 
 extension JSONWriter {
   /// Writes the report in chunks, and stops early when `write` returns false.
-  fileprivate mutating func document(_ facts: Facts, _ write: ([UInt8]) -> Bool) {
+  fileprivate mutating func document(_ diagnosis: Diagnosis, _ write: ([UInt8]) -> Bool) {
+    let facts = diagnosis.facts
     beginObject()
     member("schema", JSONReport.schema)
     object("tool", facts.tool) { json, tool in
@@ -41,18 +42,18 @@ extension JSONWriter {
     objects("nodes", facts.nodes) { $0.node($1) }
     objects("members", facts.members) { $0.member($1) }
     let reasons = facts.knownReasons
-    let grouping = IncidentGrouping(facts.assessment)
-    let (incidents, numbers) = (FindingGrouping.incidents(in: grouping), grouping.numbers)
-    let rows = incidents.flatMap { incident in
-      incident.wrongListings.map { (row: $0, incident: incident.id) }
+    let causes = CauseReasons(isStandalone: facts.isStandalone)
+    let incidents = FindingGroup.all(in: diagnosis)
+    let rows = incidents.flatMap { group in
+      group.incident.wrongListings.map { (row: $0, incident: group.id) }
     }
-    guard streamArray("operations", facts.operations, write, { $0.operation($1) }) else {
+    guard streamArray("operations", facts.operations, write, { $0.operation($1, causes) }) else {
       return
     }
     counts("uncited", pairs: facts.uncited.map { ($0.rawValue, $1) })
     guard
       streamArray(
-        "findings", facts.findings, write, { $0.finding($1, known: reasons[$1.id]) }),
+        "findings", facts.findings, write, { $0.finding($1, known: reasons[$1.id], causes) }),
       streamArray(
         "incidents", incidents, write, { $0.incident($1) }),
       streamArray(
@@ -62,11 +63,11 @@ extension JSONWriter {
     else { return }
     objects("disturbances", facts.nodeProblems) { json, problem in
       json.nodeProblem(problem)
-      json.member("incidentNumber", numbers[id: problem.id])
+      json.member("incidentNumber", diagnosis.numbers[id: problem.id])
     }
     if let shutdown = facts.shutdown { member("shutdown", at: shutdown) }
     objects("open", facts.unresolvedIssues) { $0.unresolvedIssue($1) }
-    objects("tasks", facts.withoutKnown.tasks) { $0.task($1, of: facts) }
+    objects("tasks", diagnosis.withoutKnown.tasks) { $0.task($1, of: facts) }
     objects("timelines", facts.timelines) { $0.timeline($1) }
     objects("sync", facts.sync) { $0.syncRow($1) }
     objects("visibilityDelays", facts.visibilityDelays) { json, delay in
@@ -87,7 +88,7 @@ extension JSONWriter {
     }
     objects("unreadNodes", facts.unreadNodes) { json, unread in
       json.member("node", unread.node)
-      json.member("reason", unread.reason)
+      json.member("reason", unread.error.message)
     }
     member("older", facts.older)
     if facts.isRolling { member("rolling", true) }

@@ -33,6 +33,7 @@ package enum FindingChangeJSON {
   /// Encodes a change of a finding as one line of JSON, ending with a newline.
   /// - Parameters:
   ///   - finding: the finding to report.
+  ///   - texts: its title, text and advice.
   ///   - change: how the finding changed.
   ///   - evidence: the records it cites, best first.
   ///   - summary: the summary of the finding's incident, if it has one.
@@ -40,17 +41,17 @@ package enum FindingChangeJSON {
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(
-    _ finding: Facts.Finding, _ change: FindingChange, _ evidence: [Facts.Evidence],
+    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange, _ evidence: [Facts.Evidence],
     summary: AlertSummary?, _ options: RenderOptions = RenderOptions()
   ) -> String {
     let bytes = JSONWriter.document("nacoscope.change/1", Redactor(options), openDepth: 0) { json in
       json.member("change", change)
       json.member("at", at: finding.interval.from ?? finding.interval.to)
       json.head(of: finding)
-      json.member("title", finding.title)
-      json.member("text", finding.text)
+      json.member("title", texts.title)
+      json.member("text", texts.text)
       json.member("summary", summary?.text)
-      json.member(advice: finding.advice)
+      json.member(advice: texts.advice)
       json.object("failedCalls", finding.calls) { $0.summary(of: $1) }
       json.objects("evidence", evidence) { $0.evidence($1) }
     }

@@ -16,7 +16,7 @@ extension ReviewDocument {
       node.zone = zone
       return node
     }
-    let formatter = FleetFormatter(fleet: fleet, wording: Wording(frame, options))
+    let formatter = FleetFormatter(fleet: fleet, wording: Wording(Diagnosis(frame), options))
     // A link would give away what was masked.
     let pages = fleet.clusters.map { pageOf($0.source) }.map { path in
       path?.allSatisfy { formatter.words.text($0) == $0 } == true ? path : nil

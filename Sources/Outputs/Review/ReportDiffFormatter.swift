@@ -17,7 +17,7 @@ extension ReviewDocument {
     // Cover both reports, so that dates are shown if they are from different days.
     frame.span = Facts.Interval(around: [comparison.old, comparison.new])
     let formatter = ReportDiffFormatter(
-      comparison: comparison, wording: Wording(frame, options))
+      comparison: comparison, wording: Wording(Diagnosis(frame), options))
     let blocks = formatter.blocks(old: names.old, new: names.new)
     self.init(WordingReview.comparison, blocks, json: formatter.json(), options)
   }

@@ -3,8 +3,8 @@
 extension MarkdownReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
-  package static func render(_ facts: Facts, _ options: RenderOptions = .init()) -> String {
-    render(PostMortem(Wording(facts, options)).document(), isCompact: true)
+  package static func render(_ diagnosis: Diagnosis, _ options: RenderOptions = .init()) -> String {
+    render(Wording(diagnosis, options).report, isCompact: true)
   }
 }
 
@@ -12,15 +12,15 @@ extension MarkdownReport {
 package enum TextReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
-  package static func render(_ facts: Facts, _ options: RenderOptions = .init()) -> String {
-    TextWriter(options).text(PostMortem(Wording(facts, options)).document())
+  package static func render(_ diagnosis: Diagnosis, _ options: RenderOptions = .init()) -> String {
+    TextWriter(options).text(Wording(diagnosis, options).report)
   }
 }
 
 extension HTMLReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
-  package static func render(_ facts: Facts, _ options: RenderOptions = .init()) -> String {
-    render(PageBuilder(Wording(facts, options)).page(), options)
+  package static func render(_ diagnosis: Diagnosis, _ options: RenderOptions = .init()) -> String {
+    render(PageBuilder(Wording(diagnosis, options)).page(), options)
   }
 }

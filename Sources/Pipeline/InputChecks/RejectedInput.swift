@@ -17,25 +17,23 @@ struct RejectedInput {
   init(_ sources: [FactsCollector.Source], isExcerpt: Bool) {
     for source in sources where source.isLog {
       let (run, file) = (source.run, InputText(source.files.first?.shown ?? ""))
-      let notice: WordingNotice
+      let reason: Facts.InputProblem.Reason
       if run.timestamps.isMostlyUnread {
         // One file may be read as several logs.
         let parts = sources.filter {
           $0.run.node == run.node && $0.files.first?.path == source.files.first?.path
         }
         unreadSources.formUnion(parts.map(\.run.id))
-        notice = .unreadTimestamps
+        reason = .unreadTimestamps
       } else if run.mixedNodes.isMixed, !(isExcerpt && run.reader.scanner.isUserExcerpt),
         mixedNodes.insert(run.node).inserted
       {
-        notice = .mixedNodes
+        reason = .mixedNodes
       } else {
         continue
       }
       guard !problems.contains(where: { $0.source == file }) else { continue }
-      var problem = Facts.InputProblem(file, notice)
-      problem.isRejection = true
-      problems.append(problem)
+      problems.append(Facts.InputProblem(file, reason))
     }
   }
 

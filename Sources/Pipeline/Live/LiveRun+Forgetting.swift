@@ -13,8 +13,8 @@ struct ForgetSchedule {
   var finished = FinishedResults()
   /// Whether the last report had a task, or a wrong listing or node problem that was not over.
   var hasOpen = false
-  /// The log time at which each loss of input was first reported, by its source and text.
-  var losses: [[Message]: Int64] = [:]
+  /// The log time at which each loss of input was first reported, by its source and reason.
+  var losses: [Facts.InputProblem: Int64] = [:]
 }
 
 // Keeps the work and the memory of a run that lasts for months in proportion to what is current.
@@ -34,24 +34,25 @@ extension LiveRun {
   /// Allows the run to finish what `report` has shown, once that has been over for `plan.finalAfterMs`.
   ///
   /// Nothing is dropped in the first hour, so that a run over finished logs ends with the report of `analyze`.
-  package mutating func markReported(_ report: Facts) {
+  package mutating func markReported(_ diagnosis: Diagnosis) {
+    let report = diagnosis.facts
     guard let first = analyzer.firstAt, let last = analyzer.lastAt, gapStart == nil else { return }
     let end = last.milliseconds
     schedule.start = schedule.start ?? end
-    // A loss gets a new text whenever its count rises. Only those that the report hides for their age must stay.
+    // A loss gets a new reason whenever its count rises. Only those that the report hides for their age must stay.
     let known = schedule.losses
     schedule.losses = known.filter { $0.value < report.span.from ?? .min }
     for loss in report.inputProblems where loss.isPastLoss {
-      schedule.losses[loss.key] = known[loss.key] ?? end
+      schedule.losses[loss] = known[loss] ?? end
     }
     guard end - (schedule.start ?? end) >= Self.minRetentionMs else { return }
     schedule.reported = end
     schedule.hasOpen =
-      !report.tasks.isEmpty || report.wrongListings.contains { !$0.isOver }
+      !diagnosis.tasks.isEmpty || report.wrongListings.contains { !$0.isOver }
       || report.nodeProblems.contains { !$0.isOver }
     let horizon = last - plan.finalAfterMs
     guard horizon > first, horizon - schedule.horizon >= Self.forgetIntervalMs else { return }
-    let before = self.report()
+    let before = Diagnosis(self.report())
     schedule.horizon = horizon
     forgetIfDue()
     schedule.finished.add(before, after: self.report(), horizon: horizon.milliseconds)
@@ -88,10 +89,7 @@ extension LiveRun {
   /// Removes the losses of input that are older than the report, since they would prevent an all-clear for ever.
   func removeOldLosses(from report: inout Facts) {
     guard report.isRolling, let begin = report.span.from else { return }
-    report.inputProblems.removeAll { schedule.losses[$0.key] ?? begin < begin }
+    report.inputProblems.removeAll { schedule.losses[$0] ?? begin < begin }
   }
 }
 
-extension Facts.InputProblem {
-  fileprivate var key: [Message] { [source.message, message] }
-}

@@ -8,7 +8,6 @@ import Outputs
 /// The lines are read again, because events are not stored.
 struct ExcerptValues {
   private static let maxBytes: Int64 = 64 * 1024
-  private static let maxValues = 3
   /// The events whose lines must not be silenced, even if they fill the log.
   private static let changes: [EventKind] = [.push, .clientDisconnect, .clientRemove, .autoDelete]
 
@@ -47,26 +46,12 @@ struct ExcerptValues {
     }
   }
 
-  /// Appends the values to the meanings of the report.
-  func add(to report: inout Facts) {
-    (report.showsChange, report.readings) = (showsChange, traffic.readings)
-    for (index, meaning) in report.meanings.enumerated() {
-      func names(_ field: String) -> String? {
-        values[meaning.pattern]?[field].map {
-          ($0.prefix(Self.maxValues) + ($0.count > Self.maxValues ? ["…"] : []))
-            .joined(separator: ", ")
-        }
-      }
-      let found: [Bilingual?] = [
-        names("service").map { ValueWords.service(names: $0) },
-        names("client").map { ValueWords.client(names: $0) },
-        names("peer").map { ValueWords.member(names: $0) },
-        names("size").map { $0 == "0" ? ValueWords.empty : ValueWords.size(sizes: $0) },
-      ]
-      let parts = found.compactMap(\.self)
-      guard !parts.isEmpty else { continue }
-      let all = parts.map(\.message).joined(separator: Bilingual(", ", "，"))
-      report.meanings[index].says = WordingScope.withValues(says: meaning.says, values: all).message
+  /// Adds the values to the meanings of the lines.
+  func add(to facts: inout Facts) {
+    facts.showsChange = showsChange
+    facts.traffic = traffic.mostTelling
+    for (index, meaning) in facts.meanings.enumerated() {
+      facts.meanings[index].values = values[meaning.pattern, default: [:]]
     }
   }
 }

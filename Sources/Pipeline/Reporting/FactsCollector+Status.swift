@@ -42,9 +42,9 @@ extension FactsCollector {
       !reported.contains($0.shown) && !reported.contains($0.sourceName)
     }
     return Dictionary(grouping: unreported, by: \.shown).map { name, files in
-      let empty = Message(InputError(name, .emptyLogs).words)
+      let empty = InputError(name, .emptyLogs).words
       return Facts.InputProblem(
-        InputText(name), files[0].size == 0 ? empty : WordingNotice.unused.message)
+        InputText(name), files[0].size == 0 ? .error(empty) : .unused)
     }
   }
 

@@ -104,41 +104,7 @@ struct FactsCollector {
     base.notEvaluable = notEvaluable()
     for (capacity, rules) in analyzer.fullTables { base.declareFullTable(capacity, of: rules) }
     base.actualLogRange = otherTime()
-    let reportBuilder = FactsBuilder(
-      clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
-    reportBuilder.faults = lines { $0.declaredError != nil }
-    reportBuilder.examples = unmatched.examples
-    if base.input.hasRecords, rejected.allowsComparingNodes {
-      reportBuilder.memberViews = analyzer.detectors.memberViews(
-        analyzer.clusterState, names: nodeNames)
-    }
-    reportBuilder.pods = plan.pods.map { ($0.outages, $0.readAt, $0.errors) }
-    reportBuilder.retention = analyzer.retention
-    reportBuilder.earlierEvidenceCount = finished.evidenceCount
-    reportBuilder.since = instant(plan.since)
-    reportBuilder.until = instant(plan.until)
-    reportBuilder.listsAllCauses = plan.listsAllCauses
-    reportBuilder.only = plan.only
-    reportBuilder.skip = plan.skip
-    let pending = snapshot?.pending ?? analyzer.detectors.operations.pending(analyzer.clusterState)
-    var operationResults = analyzer.detectors.operations.results
-    if !pending.isEmpty { operationResults += pending }
-    let detected = snapshot?.standing ?? analyzer.standing
-    if rejected.allowsComparingNodes {
-      reportBuilder.statusQuery = plan.status
-      reportBuilder.askedNames = plan.askedNames
-      reportBuilder.countsInstances = plan.countsInstances
-      reportBuilder.context.archive = analyzer.finishedArchive(
-        pending, calls: detected.compactMap(\.calls))
-    } else {
-      operationResults = []
-    }
-    reportBuilder.context.isDoubtful = hasGuessedTime
-    reportBuilder.context.comparesNodes = rejected.allowsComparingNodes
-    if !rejected.problems.isEmpty { reportBuilder.context.isRejected = { !rejected.allows($0) } }
-    let standing = detected + evidenceFindings() + clockFindings()
-    var report = reportBuilder.build(
-      operationResults: operationResults, standing: standing, texts: texts)
+    var report = withResults(base, rejected, examples: unmatched.examples, texts, reusing: snapshot)
     if !rejected.allowsComparingNodes {
       (report.sync, report.shutdown) = ([], nil)
       if plan.status != nil { report.status = ClusterStatus() }
@@ -154,7 +120,7 @@ struct FactsCollector {
     analyzer.instant(bound, machineZone: plan.machineZone)
   }
 
-  private func evidenceFindings() -> [Finding] {
+  func evidenceFindings() -> [Finding] {
     guard let first = analyzer.firstAt, let last = analyzer.lastAt else { return [] }
     let nodes = servers.map { node -> LogQualityRules.NodeLogSummary in
       var cut: [LogKind: (records: Int64, bytes: Int64)] = [:]
@@ -308,21 +274,19 @@ struct FactsCollector {
   }
 
   /// Returns the number of matched lines for each pattern that satisfies `isWanted`.
-  private func lines(_ isWanted: (PatternDefinition) -> Bool) -> [Facts.PatternSummary] {
+  func lines(_ isWanted: (PatternDefinition) -> Bool) -> [Facts.PatternSummary] {
     let counts = Dictionary(primarySources.flatMap { Array($0.run.extractor.byPattern) }) {
       $0 + $1
     }
     let wanted = counts.map { (patterns.patterns[$0], $1) }.filter { isWanted($0.0) }
-    return wanted.sorted { $0.0.id < $1.0.id }.map {
-      ($0.id, $1, $0.says.message)
-    }
+    return wanted.sorted { $0.0.id < $1.0.id }.map { Facts.PatternSummary($0, count: $1) }
   }
 
   private func unreadNodes() -> [Facts.UnreadNode] {
     errors.compactMap { error in
       guard case .wholeNode(let name, let reason) = error.kind else { return nil }
       let words = InputError(error.source, reason).words
-      return Facts.UnreadNode(node: InputText(name), reason: Message(words))
+      return Facts.UnreadNode(node: InputText(name), error: words)
     }
     .sorted { $0.node < $1.node }
   }
@@ -332,7 +296,7 @@ struct FactsCollector {
     // A few lines from grep count as a paste, and the answer already says that they are too few.
     if isExcerpt { all.removeAll { $0.kind == .selection } }
     var made = all.map { error in
-      var problem = Facts.InputProblem(InputText(error.source), error.words)
+      var problem = Facts.InputProblem(InputText(error.source), .error(error.words))
       if case .wholeNode = error.kind { problem.isUnreadNode = true }
       problem.isUnsupportedFormat = error.isUnsupportedFormat
       if case .lostTail = error.kind { problem.isPastLoss = true }
@@ -343,20 +307,20 @@ struct FactsCollector {
       let total = run.coverage.total
       if total.cutRecords > 0 {
         made.append(
-          .init(file, WordingNotice.cut(bytes: total.cutBytes, records: total.cutRecords)))
+          .init(file, .cut(bytes: total.cutBytes, records: total.cutRecords)))
         made[made.count - 1].isPastLoss = true
       }
       let crowd = run.reader.crowdedOut.records
       if crowd > 0 {
         made.append(
-          .init(file, WordingNotice.crowded(most: SourceReader.maxRecordsPerSecond, records: crowd))
+          .init(file, .crowded(most: SourceReader.maxRecordsPerSecond, records: crowd))
         )
         made[made.count - 1].isPastLoss = true
       }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
       if run.isMostlyUnknown, !run.timestamps.isMostlyUnread {
         made.append(
-          .init(file, WordingNotice.notUnderstood(records: run.tally.records, unknown: unknown)))
+          .init(file, .notUnderstood(records: run.tally.records, unknown: unknown)))
       }
     }
     return made
@@ -370,13 +334,13 @@ struct FactsCollector {
       let name = name(of: id)
       let files = sources.filter { $0.run.node == id }.flatMap(\.files)
       if files.contains(where: \.readOptions.isUndated) {
-        made.append(.init(.clockSkew, name, .noDate, .wholeLines))
+        made.append(.init(.clockSkew, on: name, .noDate))
       }
       if !logKinds(of: id).contains(.access) {
-        made.append(.init(.heartbeatAfterOffline, name, .noAccessLog, .accessLog))
+        made.append(.init(.heartbeatAfterOffline, on: name, .noAccessLog))
       }
       if state.hasV2Core, !state.hasPushes {
-        made.append(.init(.syncMissing, name, .noPushes, .pushLog))
+        made.append(.init(.syncMissing, on: name, .noPushes))
       }
     }
     return made

@@ -1,4 +1,3 @@
-import Explaining
 import Primitives
 
 // What could not be read or checked, and what a few lines mean.
@@ -53,9 +52,9 @@ extension Facts.PatternSummary {
   package var says: Message {
     func names(_ field: String) -> String? { values[field].map(abbreviated) }
     let parts = [
-      names("service").map { ValueWords.service(names: $0) }, names("client").map { ValueWords.client(names: $0) },
-      names("peer").map { ValueWords.member(names: $0) },
-      names("size").map { $0 == "0" ? ValueWords.empty : ValueWords.size(sizes: $0) },
+      names("service").map { WordingValue.service(names: $0) }, names("client").map { WordingValue.client(names: $0) },
+      names("peer").map { WordingValue.member(names: $0) },
+      names("size").map { $0 == "0" ? WordingValue.empty : WordingValue.size(sizes: $0) },
     ].compactMap { $0?.message }
     guard !parts.isEmpty else { return definition.says.message }
     return WordingScope.withValues(says: definition.says, values: parts.joined(separator: Bilingual(", ", "，"))).message

@@ -16,17 +16,17 @@ package struct AlertSummary: Sendable, Equatable {
 ///
 /// Most reports of a live run bring no change, so nothing is computed before the first lookup.
 package final class AlertSummaries {
-  private let facts: Facts
+  private let diagnosis: Diagnosis
   private let options: RenderOptions
-  private lazy var wording = Wording(facts, options)
+  private lazy var wording = Wording(diagnosis, options)
   private lazy var incidentIndices = Dictionary(
     firstOf: wording.incidents.enumerated().flatMap { index, incident in
       Self.ids(in: incident).map { ($0, index) }
     })
   private var cache: [Int: AlertSummary] = [:]
 
-  package init(_ facts: Facts, _ options: RenderOptions) {
-    self.facts = facts
+  package init(_ diagnosis: Diagnosis, _ options: RenderOptions) {
+    self.diagnosis = diagnosis
     self.options = options
   }
 

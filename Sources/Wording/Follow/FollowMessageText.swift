@@ -16,7 +16,7 @@ struct FollowMessageText {
   init(_ message: FollowMessage, _ options: RenderOptions) {
     self.message = message
     self.options = options
-    wording = message.source.wording(options)
+    wording = Wording(message.source.outline, options)
   }
 
   var lines: [String] {
@@ -154,7 +154,7 @@ struct FollowMessageText {
       incident.causes.count + incident.base.findings.count > 1 || incident.base.maintenance != nil,
       incident.base.kind != .loggedError, change.lead.calls == nil
     else { return RichText() }
-    let own = message.source.wording(options, of: incident.base)
+    let own = Wording(message.source.diagnosis.only(incident.base), options)
     guard let incident = own.incidents.first else { return RichText() }
     let summary = IncidentSummary(incident, own, isLive: true)
     let text = change.kind == .healed ? summary.account : summary.text
@@ -168,8 +168,8 @@ struct FollowMessageText {
   // MARK: summary
 
   private func closing(_ totals: FollowMessage.Totals) -> [String] {
-    let facts = message.source.facts
-    let tasks = facts.tasks.grouped(by: \.group)
+    let facts = message.source.diagnosis.facts
+    let tasks = message.source.diagnosis.tasks.grouped(by: \.group)
     var sentences = [
       words(
         WordingFollow.totals(

@@ -75,3 +75,12 @@ extension Maintenance {
       ? WordingMaintenance.rollingRestart(done: doneCount, total: memberCount).message : nil
   }
 }
+
+extension FindingGroup {
+  package var title: Message { incident.withHarm(incident.causeTitle ?? lead?.title ?? titleOfRows) }
+
+  private var titleOfRows: Message {
+    let rows = incident.wrongListings
+    return WordingHarm.mayBeStale(nodes: NameList(rows.byNode.map(\.node)), service: rows[0].subject.service ?? "?").message
+  }
+}

@@ -1,19 +1,14 @@
 import Primitives
 
-/// A report with the indexes and formatting helpers that all its outputs share.
+/// A diagnosis in one language, with the indexes and formatting helpers that all its outputs share.
 ///
-/// It is a class so that the many builders that hold it do not copy two reports each.
-final class Wording {
-  /// The report including the problems acknowledged in `--known`.
+/// It is a class so that the many builders that hold it do not each copy the facts.
+package final class Wording {
+  /// The facts including the problems acknowledged in `--known`.
   let allFacts: Facts
-  /// The report without the problems acknowledged in `--known`.
+  /// The diagnosis without those problems, and its facts.
+  let diagnosis: Diagnosis
   let facts: Facts
-  let assessment: Facts
-  let tasks: [Diagnosis.Task]
-  /// The incidents as users see them, the main one first.
-  let incidents: [Incident]
-  let numbers: IncidentNumbers
-  let standingRisks: StandingRisks
   let index: ReportIndex
   let words: Localizer
   let clock: NodeTimeFormatter
@@ -21,45 +16,34 @@ final class Wording {
   let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
 
+  var tasks: [Diagnosis.Task] { diagnosis.tasks }
+  var incidents: [Incident] { diagnosis.incidents }
+  var numbers: IncidentNumbers { diagnosis.numbers }
+  var standingRisks: StandingRisks { diagnosis.standingRisks }
+
   /// The maximum number of names or consequences listed before the rest is only counted.
   static let maxNames = 3
 
-  init(_ whole: Facts, _ options: RenderOptions) {
-    allFacts = whole
-    var facts = whole.withoutKnown
-    if whole.known.contains(where: { !$0.matches.isEmpty }) {
-      facts.unfilteredNumbers = whole.incidentNumbers
-    }
-    self.facts = facts
-    assessment = facts.assessment
-    tasks = assessment.tasks
-    let grouping = IncidentGrouping(assessment, tasks: tasks)
-    incidents = grouping.incidents
-    standingRisks = grouping.standingRisks
-    numbers = grouping.numbers
-    index = ReportIndex(facts, rated: facts.independentFindings)
-    words = Localizer(
-      Redactor(options), shortNames: whole.registry?.shortNames ?? [:],
-      isStandalone: whole.isStandalone)
-    clock = NodeTimeFormatter(allFacts)
-    self.options = options
-    consequenceIndices = assessment.consequenceIndices
+  package convenience init(_ whole: Diagnosis, _ options: RenderOptions) {
+    let diagnosis = whole.withoutKnown
+    self.init(
+      diagnosis, of: whole.facts, ReportIndex(diagnosis.facts, rated: diagnosis.facts.independentFindings),
+      consequenceIndices: diagnosis.facts.consequenceIndices, options)
   }
 
-  private init(_ other: Wording, options: RenderOptions) {
-    allFacts = other.allFacts
-    facts = other.facts
-    assessment = other.assessment
-    tasks = other.tasks
-    incidents = other.incidents
-    standingRisks = other.standingRisks
-    numbers = other.numbers
-    index = other.index
-    words = Localizer(
-      Redactor(options), shortNames: other.words.shortNames, isStandalone: other.words.isStandalone)
-    clock = other.clock
+  private init(
+    _ diagnosis: Diagnosis, of allFacts: Facts, _ index: ReportIndex, consequenceIndices: [String: Int],
+    _ options: RenderOptions
+  ) {
+    self.allFacts = allFacts
+    self.diagnosis = diagnosis
+    self.index = index
+    self.consequenceIndices = consequenceIndices
     self.options = options
-    consequenceIndices = other.consequenceIndices
+    facts = diagnosis.facts
+    clock = NodeTimeFormatter(allFacts)
+    words = Localizer(
+      Redactor(options), shortNames: allFacts.registry?.shortNames ?? [:], isStandalone: allFacts.isStandalone)
   }
 
   func translated(to language: Language) -> Wording {
@@ -68,8 +52,10 @@ final class Wording {
     return with(options)
   }
 
-  /// The same report for another output.
-  func with(_ options: RenderOptions) -> Wording { Wording(self, options: options) }
+  /// The same diagnosis for another output.
+  func with(_ options: RenderOptions) -> Wording {
+    Wording(diagnosis, of: allFacts, index, consequenceIndices: consequenceIndices, options)
+  }
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   var lastMoment: Int64? { assessment.lastMoment }

@@ -21,8 +21,7 @@ struct AnswerMerge {
   }
 
   func applied(to logged: Facts) -> Facts {
-    var report = logged
-    report.merge(monitor.registry, withFindings: withFindings)
+    var report = logged.applying(monitor.registry, withFindings: withFindings)
     report.context = report.context ?? monitor.context.map { InputText($0) }
     report.status = query.flatMap { report.status?.selecting($0) }
     return report

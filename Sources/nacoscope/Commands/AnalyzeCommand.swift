@@ -15,42 +15,43 @@ enum AnalyzeCommand {
     options.cluster?.complete(&report)
     report.match(known)
     printInputProblems(report, options, processEnvironment)
+    var diagnosis = Diagnosis(report)
     if let number = options.incident {
-      guard let part = report.only(incident: number) else {
-        let count = report.incidentNumbers.count
+      guard let part = diagnosis.only(incident: number) else {
+        let count = diagnosis.numbers.count
         processEnvironment.printError(
           number > count
             ? RunWords.unknownIncident(number: number, count: count)
             : RunWords.hiddenIncident(number: number))
         return .incomplete
       }
-      report = part
+      diagnosis = part
     }
     for case let name? in [options.service, options.about] {
       // An answer about the whole cluster, or about nothing, could be taken for an all-clear.
-      guard report.mentions(InputText(name)) else {
+      guard diagnosis.facts.mentions(InputText(name)) else {
         processEnvironment.printError(RunWords.unknownSubject(about: name))
-        processEnvironment.suggest(report.names(similarTo: InputText(name)))
+        processEnvironment.suggest(diagnosis.facts.names(similarTo: InputText(name)))
         processEnvironment.printMessage(RunWords.findSubject)
         return .incomplete
       }
-      report = report.about(InputText(name))
+      diagnosis = diagnosis.about(InputText(name))
     }
     var knownWarnings = KnownIssueWarnings(options: options)
-    knownWarnings.warn(report, isLast: true, processEnvironment)
+    knownWarnings.warn(diagnosis.facts, isLast: true, processEnvironment)
     var writing = ReportWriter(options, processEnvironment)
-    writing.rendering.explainExitStatus(of: report, options)
-    let complete = writing.write(report)
+    writing.rendering.explainExitStatus(of: diagnosis, options)
+    let complete = writing.write(diagnosis)
     if processEnvironment.outIsTerminal, options.verbosity != .quiet {
       processEnvironment.endPaging()
       if options.outputs.contains(OutputDestination(path: nil, format: .brief)) {
         processEnvironment.printMessage(RunWords.fullReport)
       } else if options.outputs.allSatisfy({ $0.path != nil }) {
         // Without the verdict, exit status 1 would look like a failure of the program.
-        processEnvironment.printMessage(ShortAnswerText.verdict(report, writing.rendering.options))
+        processEnvironment.printMessage(ShortAnswerText.verdict(diagnosis, writing.rendering.options))
       }
     }
-    return complete ? ExitStatus(of: report, options) : .incomplete
+    return complete ? ExitStatus(of: diagnosis, options) : .incomplete
   }
 
   /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped and each error's disposition.
@@ -113,7 +114,7 @@ enum FollowCommand {
       reportChange: { one in
         guard
           !options.writesJSONLines
-            || offer(writing.rendering.line(one.finding, one.change, one.evidence))
+            || offer(writing.rendering.line(one.finding, one.finding.texts, one.change, one.evidence))
         else { return false }
         alarm?.enqueue(one, writing.rendering)
         return true
@@ -129,7 +130,7 @@ enum FollowCommand {
         var report = report
         options.cluster?.complete(&report)
         knownWarnings.warn(report, isLast: false, processEnvironment)
-        _ = writing.write(report, toStandardOutput: false, isKept: true)
+        _ = writing.write(Diagnosis(report), toStandardOutput: false, isKept: true)
       },
       shouldStop: {
         processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed()
@@ -147,12 +148,13 @@ enum FollowCommand {
     AnalyzeCommand.printInputProblems(report, options, processEnvironment)
     knownWarnings.warn(report, isLast: true, processEnvironment)
     // The findings are already on stdout; only `-o -` adds the report after them.
-    let complete = writing.write(report, toStandardOutput: options.outputsAreNamed)
+    let diagnosis = Diagnosis(report)
+    let complete = writing.write(diagnosis, toStandardOutput: options.outputsAreNamed)
     switch processEnvironment.signal() {
     case SIGINT, SIGHUP: return .interrupted
     // SIGTERM is the normal way to stop a service.
     case SIGTERM: return .finished
-    default: return complete ? ExitStatus(of: report, options) : .incomplete
+    default: return complete ? ExitStatus(of: diagnosis, options) : .incomplete
     }
   }
 }

@@ -18,7 +18,7 @@ enum VerifyCommand {
     }
     let beside = Path(path).parent.text
     let verification = try engine.verify(
-      report, options, processEnvironment, in: beside == "." ? ["."] : [".", beside])
+      report.facts, options, processEnvironment, in: beside == "." ? ["."] : [".", beside])
     var writing = ReportWriter(options, processEnvironment)
     let complete = writing.write { ReviewDocument(verification, $0) }
     guard complete, verification.count(.gone) + verification.count(.unchecked) == 0 else {
@@ -33,10 +33,10 @@ enum DiffCommand {
   static func run(_ options: Options, _ processEnvironment: ProcessEnvironment) -> ExitStatus {
     let reports = options.reports.compactMap { ReportFile.read($0, options, processEnvironment) }
     guard reports.count == 2 else { return .incomplete }
-    let comparison = ReportComparison(reports[0], reports[1], level: options.failOn ?? .warning)
+    let comparison = ReportComparison(reports[0].facts, reports[1].facts, level: options.failOn ?? .warning)
     var writing = ReportWriter(options, processEnvironment)
     let names = (old: InputText(options.reports[0]), new: InputText(options.reports[1]))
-    let complete = writing.write { ReviewDocument(comparison, of: names, reports[1], $0) }
+    let complete = writing.write { ReviewDocument(comparison, of: names, old: reports[0], new: reports[1], $0) }
     guard complete else { return .incomplete }
     guard let level = options.failOn else { return .finished }
     return comparison.hasNew(from: level) ? .findings : .finished
@@ -51,7 +51,7 @@ enum ReportFile {
   /// Reads a report from a file or `-` (stdin); prints an error and returns nil on failure.
   /// - Complexity: O(bytes)
   static func read(_ path: String, _ options: Options, _ processEnvironment: ProcessEnvironment)
-    -> Facts?
+    -> StoredReport?
   {
     let file = path == "-" ? "/dev/stdin" : path
     do throws(SystemError) {

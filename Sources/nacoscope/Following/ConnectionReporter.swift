@@ -36,13 +36,14 @@ struct ConnectionReporter {
     guard !printed.isEmpty || !alerted.isEmpty else { return false }
     let report = report()
     for change in printed {
-      let title = finding(for: change, among: all, wall: wall, report).title
+      let title = finding(for: change, among: all, wall: wall, report).texts.title
       session.dates?.print(TimeFormatter.day(wall, of: report))
       session.processEnvironment.printMessage(title)
     }
-    session.setReport(report)
+    session.setReport(Diagnosis(report))
     for change in alerted {
-      session.alertConnection(finding(for: change, among: all, wall: wall, report))
+      let (finding, texts) = finding(for: change, among: all, wall: wall, report)
+      session.alertConnection(finding, texts)
     }
     session.setReport(nil)
     return !printed.isEmpty
@@ -56,7 +57,7 @@ struct ConnectionReporter {
 
   private func finding(
     for change: ConnectionNotices.Change, among all: [NodeConnection], wall: Int64, _ report: Facts
-  ) -> Facts.Finding {
+  ) -> (finding: Facts.Finding, texts: ProblemTexts) {
     let connection = change.connection
     var finding = Facts.Finding.lostConnection(
       to: InputText(connection.node), during: Facts.Interval(from: connection.since, to: wall),
@@ -65,11 +66,12 @@ struct ConnectionReporter {
     if let mask = session.processEnvironment.mask {
       finding.id = finding.id.replacing(connection.node, with: mask.apply(connection.node))
     }
+    var texts = ProblemTexts()
     let state: Bilingual
     if !change.isOver {
       let problem = connection.problem(in: report)
       state = connection.lacksPath ? FetchWords.awaitsPath(problem: problem) : problem
-      finding.advice = [Message(FetchWords.lostAdvice(address: connection.address))]
+      texts.advice = [Message(FetchWords.lostAdvice(address: connection.address))]
     } else if all.contains(where: { $0.address == connection.address })
       || RemoteSource(connection.address)?.podListCommand != nil
       || NacosAddress.hasScheme(connection.node)
@@ -81,9 +83,9 @@ struct ConnectionReporter {
     // A mask would not recognise a part of a host name.
     let shortNames = session.processEnvironment.mask == nil ? report.registry?.shortNames : nil
     let name = shortNames?[InputText(connection.node)] ?? InputText(connection.node)
-    finding.title = [name.message, state.message].joined(separator: Bilingual(": ", "："))
-    finding.text = finding.title
-    return finding
+    texts.title = [name.message, state.message].joined(separator: Bilingual(": ", "："))
+    texts.text = texts.title
+    return (finding, texts)
   }
 }
 

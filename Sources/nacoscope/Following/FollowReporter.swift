@@ -73,30 +73,31 @@ struct FollowReporter {
         of: checkpoint, reached: previous?.end, isLast: previous?.begins.isFinal == true,
         disconnected: disconnected)
       feed?.adopt(
-        checkpoint, at: moment, horizon: horizon,
+        Diagnosis(checkpoint), at: moment, horizon: horizon,
         lacksOldLogs: previous?.history(in: checkpoint) != nil)
     }
     guard hasLegacyState else { return }
     hasLegacyState = false
     findings?.adoptNodeProblems(of: report)
     if !hasSavedFeed, let past = findings?.reportedPart(of: report) {
-      feed?.adopt(past, at: FollowMoment(of: past, isLast: true))
+      feed?.adopt(Diagnosis(past), at: FollowMoment(of: past, isLast: true))
     }
   }
 
   /// On the first start, summarises past problems in one line, or suppresses them for `--from now`.
-  mutating func summarizePast(_ report: Facts, at moment: FollowMoment) {
+  mutating func summarizePast(_ diagnosis: Diagnosis, at moment: FollowMoment) {
+    let report = diagnosis.facts
     guard isFirst else { return }
     isFirst = false
     if options.followsFromNow {
       findings?.adopt(report)
-      feed?.adopt(report, at: FollowMoment(of: report, isLast: true))
+      feed?.adopt(diagnosis, at: FollowMoment(of: report, isLast: true))
     } else if options.untilIdleMilliseconds == nil, !options.writesJSONLines {
       findings?.skipPast(report)
       let (language, redactor) = (
         session.processEnvironment.language, session.processEnvironment.redactor
       )
-      let counts = (feed?.skipPast(report, at: moment) ?? []).sorted(by: >).grouped { $0 }
+      let counts = (feed?.skipPast(diagnosis, at: moment) ?? []).sorted(by: >).grouped { $0 }
         .map { "\($0.count) \(redactor($0[0].message.text(in: language)))" }
       guard !counts.isEmpty else { return }
       let line = language.pick(RunWords.problemsOver(counts: Language.list(counts)))
@@ -106,23 +107,24 @@ struct FollowReporter {
 
   /// Reports the changes since the last call, and returns whether some are still pending.
   mutating func reportChanges(
-    _ report: Facts, tasks: [Diagnosis.Task]?, known: Set<String>, at moment: FollowMoment
+    _ diagnosis: Diagnosis, known: Set<String>, at moment: FollowMoment
   ) -> Bool {
+    let report = diagnosis.facts
     let isHistory = previous?.history(in: report) ?? { _ in false }
-    session.setReport(report)
+    session.setReport(diagnosis)
     let areFindingsPending = findings?.update(
       report, at: moment, known: known, isHistory: isHistory, deliver: session.reportChange)
     session.setReport(nil)
     if let findings { session.alarm?.update(open: findings.openIDs) }
     let areMessagesPending = feed?.update(
-      report, at: moment, known: known, tasks: tasks, isHistory: isHistory,
+      diagnosis, at: moment, known: known, isHistory: isHistory,
       deliver: session.announce)
     return areFindingsPending == true || areMessagesPending == true
   }
 
   /// Prints the summary, unless a run that ended by itself had nothing to say, as in a cron job.
-  func printSummary(of report: Facts, at moment: FollowMoment) {
+  func printSummary(of diagnosis: Diagnosis, at moment: FollowMoment) {
     guard let feed, feed.hasDelivered || session.processEnvironment.signal() != 0 else { return }
-    _ = session.announce(feed.summary(of: report, at: moment))
+    _ = session.announce(feed.summary(of: diagnosis, at: moment))
   }
 }

@@ -14,11 +14,12 @@ enum ExitStatus: Int32, Sendable {
   case interrupted = 130
 
   /// The status of a finished run; `incomplete` takes precedence over `findings`.
-  init(of report: Facts, _ options: Options) {
-    self.init(of: report, failOn: options.failOn, ignoresHealed: options.ignoresHealed)
+  init(of diagnosis: Diagnosis, _ options: Options) {
+    self.init(of: diagnosis, failOn: options.failOn, ignoresHealed: options.ignoresHealed)
   }
 
-  init(of report: Facts, failOn: Severity?, ignoresHealed: Bool = false) {
+  init(of diagnosis: Diagnosis, failOn: Severity?, ignoresHealed: Bool = false) {
+    let report = diagnosis.facts
     // A logged error counts as recognised even if no line pattern matched.
     let recognised =
       report.findings.contains(where: \.isStatedByLog)
@@ -27,7 +28,7 @@ enum ExitStatus: Int32, Sendable {
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
     if !report.inputProblems.isEmpty || !recognised {
       self = .incomplete
-    } else if let failOn, case let (all, open) = report.withoutKnown.assessment.severities,
+    } else if let failOn, case let (all, open) = diagnosis.withoutKnown.severities,
       let worst = ignoresHealed ? open : all, worst >= failOn
     {
       self = .findings

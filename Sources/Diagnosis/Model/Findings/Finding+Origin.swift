@@ -60,6 +60,16 @@ extension Facts.Finding {
     case bugs(issues: [Int])
   }
 
+  /// Nil unless the finding, or the problem or issue that it stands for, comes from a stored report.
+  package var storedText: StoredText? {
+    switch origin {
+    case .stored(let text): text
+    case .nodeProblem(let problem): if case .stored(let text) = problem.origin { text } else { nil }
+    case .issue(let issue): if case .stored(let text) = issue.observation { text } else { nil }
+    case .none, .rule, .failedCalls: nil
+    }
+  }
+
   /// The kind of request that the finding reports as failed.
   package var failedRequest: Operation.Kind? {
     guard matches(.operationFailed), case .rule(let details) = origin else { return nil }

@@ -1,22 +1,31 @@
+import Analysis
+import Detectors
 import Primitives
 
-/// Gives each incident as a group of findings, for the `incidents` of the JSON report.
-package enum FindingGrouping {
+/// One occurrence of an incident as a group of findings, for the `incidents` of the JSON report.
+package struct FindingGroup {
+  package let id: String
+  /// Shared by the recurrences that a report folds; nil for a notice that it leaves out.
+  package private(set) var number: Int?
+  package let incident: Incident
+  /// The finding whose title names the group unless a cause does; nil if it has only wrong listings.
+  package let lead: Facts.Finding?
+  package let interval: Facts.Interval
+  package let subjects: [Facts.Subject]
+  package let findings: [String]
+
   /// How long after its cause a consequence may end and still extend the incident, in ms.
   private static let recoveryMs = OwnDuration.minutes(1)
+
 
   /// The incidents that have findings or wrong listings, in the order of the report.
   ///
   /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
-  package static func incidents(of facts: Facts) -> [Facts.FindingGroup] {
-    incidents(in: IncidentGrouping(facts.assessment))
-  }
-
-  static func incidents(in grouping: IncidentGrouping) -> [Facts.FindingGroup] {
+  package static func all(in diagnosis: Diagnosis) -> [FindingGroup] {
     let (numbers, ranks) = (
-      grouping.numbers, Dictionary(firstOf: grouping.incidents.map { ($0.number, $0.rank ?? 0) })
+      diagnosis.numbers, Dictionary(firstOf: diagnosis.incidents.map { ($0.number, $0.rank ?? 0) })
     )
-    let all = grouping.occurrences.filter {
+    let all = diagnosis.occurrences.filter {
       !$0.findings.isEmpty || !$0.wrongListings.isEmpty
 
     }
@@ -24,7 +33,7 @@ package enum FindingGrouping {
       var (main, made) = group(incident)
       made.number = numbers[incident]
       let rank = made.number.flatMap { ranks[$0] } ?? .max
-      let key = (rank, importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
+      let key = (rank, importance(main), -incident.severity.rank, made.interval.from ?? 0, made.id)
       return (key: key, made)
     }.sorted { $0.key < $1.key }.map(\.1)
   }
@@ -40,7 +49,7 @@ package enum FindingGrouping {
   }
 
   /// Builds the group for an incident and returns it with its main finding.
-  private static func group(_ incident: Incident) -> (main: Facts.Finding, Facts.FindingGroup) {
+  private static func group(_ incident: Incident) -> (main: Facts.Finding, FindingGroup) {
     func key(_ one: Facts.Finding) -> (Int, Int, Int64, InputText, String) {
       (-one.severity.rank, one.topic, one.interval.from ?? 0, name(one.subject), one.id)
     }
@@ -50,27 +59,21 @@ package enum FindingGrouping {
     // The first finding gives the id, so that it stays the same while the incident grows.
     let first = sorted.lazy.map { ($0.start, $0.id) }.min { $0 < $1 }
     let text = Array((first?.1 ?? "").utf8)
-    let main = incident.mainFinding
-    let title = incident.withHarm(
-      incident.causeTitle ?? (main?.severity == sorted[0].severity ? main : nil)?.title
-        ?? sorted[0].title)
-    let made = Facts.FindingGroup(
-      id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)),
-      severity: incident.severity,
-      interval: interval(of: incident), title: title, subjects: subjects(sorted),
-      findings: incident.findings.isEmpty ? [] : sorted.map(\.id),
-      wrongListings: incident.wrongListings)
+    let main = incident.mainFinding.flatMap { $0.severity == sorted[0].severity ? $0 : nil }
+    let hasLead = !incident.findings.isEmpty || !incident.unresolvedIssues.isEmpty
+    let made = FindingGroup(
+      id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)), incident: incident,
+      lead: hasLead ? main ?? sorted[0] : nil, interval: interval(of: incident), subjects: subjects(sorted),
+      findings: incident.findings.isEmpty ? [] : sorted.map(\.id))
     return (sorted[0], made)
   }
 
-  /// The title and id for an incident that has no finding.
+  /// The subject and id for an incident that has no finding.
   private static func standIn(for incident: Incident) -> Facts.Finding {
     let row = incident.wrongListings[0]
-    let title = WordingHarm.mayBeStale(
-      nodes: NameList(incident.wrongListings.byNode.map(\.node)),
-      service: row.subject.service ?? "?")
+    
     return incident.unresolvedIssues.first?.asFinding
-      ?? Facts.Finding(id: row.operations.first ?? "", subject: row.subject, title: title.message)
+      ?? Facts.Finding(id: row.operations.first ?? "", subject: row.subject)
   }
 
   /// The time of the fault and its wrong listings; of another consequence that long outlasts its cause, only the start counts.
@@ -101,16 +104,3 @@ package enum FindingGrouping {
   }
 }
 
-extension Facts {
-  package struct FindingGroup: Sendable {
-    package var id = ""
-    /// Shared by the recurrences that a report folds; nil for a notice that it leaves out.
-    package var number: Int?
-    package var severity = Severity.info
-    package var interval = Interval()
-    package var title = Message()
-    package var subjects: [Subject] = []
-    package var findings: [String] = []
-    var wrongListings: [WrongListing] = []
-  }
-}
