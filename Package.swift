@@ -115,7 +115,7 @@ let package = Package(
     module("Explaining", ["Primitives", "Input", "Analysis", "Detectors"]),
     module("JSON", ["Primitives", "CJansson"]),
     // What decides cannot import a sentence, and what words cannot import the analysis (Sources/Diagnosis/Vocabulary.swift).
-    module("Diagnosis", ["Primitives", "Input", "Analysis", "Detectors", "JSON"]),
+    module("Diagnosis", ["Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON"]),
     module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis"]),
     module("Documents", ["Primitives"]),
     module("Wording", ["Primitives", "Diagnosis", "Live", "Documents"]),

@@ -109,14 +109,6 @@ package enum ErrorWords {
   package static func `ownAddress`(node: some CustomStringConvertible) -> Bilingual { Bilingual("That is its own address: check that \(node) still has it, can resolve its own name and reaches that port. If the machine got a new address, restart \(node) and set nacos.inetutils.ip-address. In Kubernetes set publishNotReadyAddresses: true on the headless service.", "这是它自己的地址：请确认 \(node) 仍使用该地址、能解析自身主机名并可访问该端口。若机器地址已变，请重启 \(node) 并设置 nacos.inetutils.ip-address。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses: true。") }
 }
 
-package enum ValueWords {
-  package static func `service`(names: some CustomStringConvertible) -> Bilingual { Bilingual("service \(names)", "服务 \(names)") }
-  package static func `client`(names: some CustomStringConvertible) -> Bilingual { Bilingual("client \(names)", "客户端 \(names)") }
-  package static func `member`(names: some CustomStringConvertible) -> Bilingual { Bilingual("node \(names)", "节点 \(names)") }
-  package static func `size`(sizes: some CustomStringConvertible) -> Bilingual { Bilingual("list size \(sizes)", "列表大小 \(sizes)") }
-  package static var `empty`: Bilingual { Bilingual("no instances in the list", "列表中没有实例") }
-}
-
 package enum RiskWords {
   package static func `data`(step: Bilingual) -> Bilingual { Bilingual("Last resort, which loses data (back it up first): \(step.en)", "最后的办法（会丢失数据，请先备份）：\(step.zh)") }
   package static func `security`(step: Bilingual) -> Bilingual { Bilingual("Last resort, which weakens security: \(step.en)", "最后的办法（会降低安全性）：\(step.zh)") }

@@ -25,6 +25,7 @@ extension GeneratedFile {
     case "texts/causes.yml":
       return try topics(reader, in: "Wording", as: "WordingCauses")
     case "texts/reports.yml": return try topics(reader, in: "Wording")
+    case "texts/documents.yml": return try topics(reader, in: "Documents")
     case "texts/alerts.yml":
       return try topics(reader, in: "Alerts", imports: "package import Outputs\n")
     case "texts/syntax.yml":

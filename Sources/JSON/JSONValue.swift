@@ -14,6 +14,11 @@ package indirect enum JSONValue: Sendable, Equatable {
   package struct Member: Sendable, Equatable {
     package var key: String
     package var value: JSONValue
+
+    package init(key: String, value: JSONValue) {
+      self.key = key
+      self.value = value
+    }
   }
 
   /// The value for a key, or nil if this is not an object or lacks the key.
@@ -128,6 +133,12 @@ package struct JSONError: Error, Sendable, Equatable, CustomStringConvertible {
   package var column = 0
   /// The error message, from the Jansson parser or from this module's own checks.
   package var reason: String
+
+  package init(line: Int = 0, column: Int = 0, reason: String) {
+    self.line = line
+    self.column = column
+    self.reason = reason
+  }
 
   /// The location and message, such as `3:14: unexpected token near '}'`.
   package var description: String { line > 0 ? "\(line):\(column): \(reason)" : reason }

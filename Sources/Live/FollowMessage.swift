@@ -2,7 +2,7 @@ package import Primitives
 
 /// One message of `follow` for people, which is worded only when an output asks for it.
 package struct FollowMessage {
-  enum Content {
+  package enum Content {
     /// `id` is the same for all messages about one incident.
     case incident(IncidentChange, id: String)
     case operation(OperationProgress)
@@ -13,15 +13,15 @@ package struct FollowMessage {
     case summary(Totals)
   }
 
-  struct Totals {
+  package struct Totals {
     /// The entries of at least `warning` severity; the others are notices.
-    var incidents: Int
-    var notices: Int
-    var operations: Int
+    package var incidents: Int
+    package var notices: Int
+    package var operations: Int
     /// Whether the logs of all nodes were read.
-    var isComplete: Bool
+    package var isComplete: Bool
     /// Whether the logs fell silent before an all-clear.
-    var endsInSilence: Bool
+    package var endsInSilence: Bool
   }
 
   /// The diagnosis that messages are about, with the lookups that they share.
@@ -38,10 +38,10 @@ package struct FollowMessage {
   }
 
 
-  let content: Content
+  package let content: Content
   /// The log time at the start of the line.
-  var at: Int64
-  let source: Source
+  package var at: Int64
+  package let source: Source
 
   init(_ content: Content, at: Int64, _ source: Source) {
     self.content = content
@@ -59,7 +59,7 @@ package struct FollowMessage {
 
 extension IncidentChange.Kind {
   /// The nearest change that alert queues can store.
-  var basic: FindingChange {
+  package var basic: FindingChange {
     switch self {
     case .new: .new
     case .worse, .cause, .remains: .worsened
@@ -71,7 +71,7 @@ extension IncidentChange.Kind {
 
 extension IncidentChange {
   /// An early warning has no advice, because its cause is not known yet.
-  var hasAdvice: Bool { kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true }
+  package var hasAdvice: Bool { kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true }
 }
 
 extension FollowMoment {

@@ -52,11 +52,7 @@ struct IncidentHistory {
       ($0.severity > .info || !$0.isAboutInstance) && !grouped.contains($0.id)
     }
     // A standing risk is the same for every instance that shows it.
-    return others.grouped { $0.isAboutInstance ? $0.kind : $0.id }.map {
-      var risk = builder.completed(Incident(kind: .other, findings: $0))
-      risk.isOver = true
-      return risk
-    }
+    return others.grouped { $0.isAboutInstance ? $0.kind : $0.id }.map(builder.risk)
   }
 
   /// The part of an incident that no ended entry covers; nil if there is none.

@@ -3,13 +3,13 @@ import Analysis
 import Primitives
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
-struct OperationFeed {
+package struct OperationFeed {
   /// Counts of the operations that got no line of their own during a storm.
-  struct Folded {
-    var interval: Facts.Interval
-    var count = 0
-    var waiting = 0
-    var failed = 0
+  package struct Folded {
+    package var interval: Facts.Interval
+    package var count = 0
+    package var waiting = 0
+    package var failed = 0
   }
 
   enum Line {
@@ -137,11 +137,11 @@ struct OperationFeed {
 }
 
 extension OperationProgress: Trackable {
-  static let merges = false
+  package static let merges = false
   /// How far the time of an operation may shift when later lines identify it better, in ms.
   fileprivate static let maxShiftMs = Tolerance.sameRequest
 
-  var memberIDs: [String] { [operation.id] }
+  package var memberIDs: [String] { [operation.id] }
   fileprivate var began: Int64 { operation.began ?? 0 }
 
   /// An operation for which no node waits any more, but which none has applied, is not over.
@@ -149,7 +149,7 @@ extension OperationProgress: Trackable {
     isWaiting ? .ongoing : states.contains(.applied) ? .over : .aftermath
   }
 
-  func absorbs(_ former: Facts.Finding) -> Bool {
+  package func absorbs(_ former: Facts.Finding) -> Bool {
     abs(former.start - began) <= Self.maxShiftMs
       && former.subject.service == operation.subject.service
       && (former.subject.ip == nil || former.subject.ip == operation.subject.ip)

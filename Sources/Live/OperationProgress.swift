@@ -1,8 +1,8 @@
 import Analysis
 
 /// How far one operation has spread: the line that `follow` prints and `status --watch` shows.
-struct OperationProgress {
-  enum NodeState: String {
+package struct OperationProgress {
+  package enum NodeState: String {
     /// The node has the requested state.
     case applied
     /// The node has not shown the change yet.
@@ -13,9 +13,9 @@ struct OperationProgress {
     case unknown
   }
 
-  var operation: Facts.Operation
+  package var operation: Facts.Operation
   /// The state of each of the operation's effects.
-  let states: [NodeState]
+  package let states: [NodeState]
   /// Whether the operation is so recent that even a healthy node may lack it.
   let isRecent: Bool
 
@@ -23,7 +23,7 @@ struct OperationProgress {
   static let settlingMs = Tolerance(isV1: true).lag
 
   /// The progress at the log time `now`; nil for routine operations, and for writes that no line identifies.
-  init?(_ operation: Facts.Operation, now: Int64?) {
+  package init?(_ operation: Facts.Operation, now: Int64?) {
     let isListed = [.offline, .online, .delete, .deregister].contains(operation.kind)
     guard isListed || operation.isOffline || operation.setsZeroWeight else { return nil }
     let isRecent = now.map { $0 < (operation.began ?? 0) + Self.settlingMs } ?? false
@@ -43,6 +43,6 @@ struct OperationProgress {
     }
   }
 
-  var isWaiting: Bool { states.contains(.waiting) }
-  var hasFailed: Bool { operation.status ?? 200 >= 400 }
+  package var isWaiting: Bool { states.contains(.waiting) }
+  package var hasFailed: Bool { operation.status ?? 200 >= 400 }
 }

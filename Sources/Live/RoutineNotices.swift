@@ -2,11 +2,11 @@ import Analysis
 import Detectors
 
 /// Counts routine notices, of which a busy cluster has several a minute, instead of printing each.
-struct RoutineNotices {
+package struct RoutineNotices {
   /// The notices that got no line of their own.
-  struct Counts {
-    var since: Int64
-    var byRule: [String: Int] = [:]
+  package struct Counts {
+    package var since: Int64
+    package var byRule: [String: Int] = [:]
   }
 
   /// The log time at which a notice of each rule was last printed.

@@ -388,40 +388,49 @@ extension WordingDone {
   }
 }
 
+extension ClusterStatus.ListDoubt {
+  package func message(node: any MessageArgument, source: any MessageArgument) -> Message {
+    switch self {
+    case .`onlyDefault`: return Message(generated: Bilingual("The list of {node} ({source}) may cover only the Nacos cluster DEFAULT, and this instance may be in another. Add its clusterName to the request, or ask all nodes with nacos://.", "{node} 的列表（{source}）可能只包含 Nacos 集群 DEFAULT，而该实例可能属于其他集群。请在请求中加上它的 clusterName，或用 nacos:// 询问所有节点。"), ["node": node.message, "source": source.message])
+    case .`partial`: return Message(generated: Bilingual("The list of {node} ({source}) may be paged or filtered, so it does not show that an instance is absent. Save the whole list together with its command.", "{node} 的列表（{source}）可能经过分页或过滤，不能说明某个实例不存在。请把完整列表连同命令一起保存。"), ["node": node.message, "source": source.message])
+    case .`undated`: return Message(generated: Bilingual("The list of {node} ({source}) contradicts its logs, and it is not known which is newer.", "{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。"), ["node": node.message, "source": source.message])
+    case .`tooEarly`: return Message(generated: Bilingual("The list of {node} ({source}) lacks the last change, but was taken just after it.", "{node} 的列表（{source}）未反映最近一次变更，但它是在变更后立即获取的。"), ["node": node.message, "source": source.message])
+    case .`newerThanLogs`: return Message(generated: Bilingual("The state on {node} is from its list ({source}), which is newer than the last logged change.", "{node} 的状态取自其列表（{source}），该列表晚于日志中的最近一次变更。"), ["node": node.message, "source": source.message])
+    }
+  }
+}
+
+extension Facts.InputProblem.ResponseFault {
+  package func message(node: any MessageArgument) -> Message {
+    switch self {
+    case .`refused`: return Message(generated: Bilingual("{node} refused the request: it needs a valid login", "{node} 拒绝了请求：需要有效的登录"), ["node": node.message])
+    case .`apiRemoved`: return Message(generated: Bilingual("{node} no longer serves this API, as is the default from Nacos 3.0 on", "{node} 不再提供该接口（Nacos 3.0 起默认如此）"), ["node": node.message])
+    case .`singleInstance`: return Message(generated: Bilingual("the details of one instance do not show whether {node} lists it for consumers", "单个实例的详情无法说明 {node} 是否向消费者列出该实例"), ["node": node.message])
+    case .`truncated`: return Message(generated: Bilingual("the response of {node} is cut off or is not valid JSON", "{node} 的响应被截断或不是有效的 JSON"), ["node": node.message])
+    case .`noResponse`: return Message(generated: Bilingual("no list from {node} follows the command; check that the node is reachable", "命令之后没有 {node} 的列表，请确认该节点可以访问"), ["node": node.message])
+    case .`notAList`: return Message(generated: Bilingual("the response of {node} is an error or not an instance list", "{node} 的响应是错误信息，或不是实例列表"), ["node": node.message])
+    case .`noService`: return Message(generated: Bilingual("the response of {node} does not identify its service and namespace, so it must be saved with its command", "{node} 的响应无法确定服务和命名空间，需要连同命令一起保存"), ["node": node.message])
+    }
+  }
+}
+
 package struct WordingList: MessageArgument, Hashable {
   package let message: Message
   package static func `header`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} instance {count|list|lists}, no logs", "{count} 份实例列表，无日志"), ["count": count.message])) }
   package static func `agree`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The {count} nodes that were asked list the same instances.", "所查询的 {count} 个节点列出的实例一致。"), ["count": count.message])) }
   package static var `notComparable`: Self { Self(message: Message(generated: Bilingual("These responses are not enough to compare the nodes: that needs the complete instance list of one service from each node, and at least one instance.", "这些响应不足以比较各节点：需要每个节点上同一服务的完整实例列表，且至少包含一个实例。"))) }
   package static func `askAgain`(command: any MessageArgument, reason: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{reason}. Run `{command}` instead", "{reason}。请改用 `{command}` 查询"), ["command": command.message, "reason": reason.message])) }
-  package static func `refused`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} refused the request: it needs a valid login", "{node} 拒绝了请求：需要有效的登录"), ["node": node.message])) }
-  package static func `apiRemoved`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} no longer serves this API, as is the default from Nacos 3.0 on", "{node} 不再提供该接口（Nacos 3.0 起默认如此）"), ["node": node.message])) }
-  package static func `singleInstance`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the details of one instance do not show whether {node} lists it for consumers", "单个实例的详情无法说明 {node} 是否向消费者列出该实例"), ["node": node.message])) }
-  package static func `truncated`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the response of {node} is cut off or is not valid JSON", "{node} 的响应被截断或不是有效的 JSON"), ["node": node.message])) }
-  package static func `noResponse`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("no list from {node} follows the command; check that the node is reachable", "命令之后没有 {node} 的列表，请确认该节点可以访问"), ["node": node.message])) }
-  package static func `notAList`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the response of {node} is an error or not an instance list", "{node} 的响应是错误信息，或不是实例列表"), ["node": node.message])) }
-  package static func `noService`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the response of {node} does not identify its service and namespace, so it must be saved with its command", "{node} 的响应无法确定服务和命名空间，需要连同命令一起保存"), ["node": node.message])) }
   package static func `tooManyNodes`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("only the responses of the first {count} nodes were compared", "只比较了前 {count} 个节点的响应"), ["count": count.message])) }
   package static func `noList`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No log line and no current list shows the state on {node}.", "没有日志或最新的列表能说明 {node} 上的状态。"), ["node": node.message])) }
-  package static func `onlyDefault`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) may cover only the Nacos cluster DEFAULT, and this instance may be in another. Add its clusterName to the request, or ask all nodes with nacos://.", "{node} 的列表（{source}）可能只包含 Nacos 集群 DEFAULT，而该实例可能属于其他集群。请在请求中加上它的 clusterName，或用 nacos:// 询问所有节点。"), ["node": node.message, "source": source.message])) }
-  package static func `partial`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) may be paged or filtered, so it does not show that an instance is absent. Save the whole list together with its command.", "{node} 的列表（{source}）可能经过分页或过滤，不能说明某个实例不存在。请把完整列表连同命令一起保存。"), ["node": node.message, "source": source.message])) }
-  package static func `undated`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) contradicts its logs, and it is not known which is newer.", "{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。"), ["node": node.message, "source": source.message])) }
-  package static func `tooEarly`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) lacks the last change, but was taken just after it.", "{node} 的列表（{source}）未反映最近一次变更，但它是在变更后立即获取的。"), ["node": node.message, "source": source.message])) }
-  package static func `newerThanLogs`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The state on {node} is from its list ({source}), which is newer than the last logged change.", "{node} 的状态取自其列表（{source}），该列表晚于日志中的最近一次变更。"), ["node": node.message, "source": source.message])) }
   package static func `listedBySome`(nodes: any MessageArgument, others: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The nodes disagree: {subject} is listed only by {nodes}, not by {others}.", "各节点不一致：{subject} 仅出现在 {nodes} 的列表中，{others} 没有列出。"), ["nodes": nodes.message, "others": others.message, "subject": subject.message])) }
   package static func `offlineOnSome`(nodes: any MessageArgument, others: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The nodes disagree: {subject} is still listed by {nodes}, but offline on {others}.", "各节点不一致：{subject} 仍在 {nodes} 的列表中，但在 {others} 上已下线。"), ["nodes": nodes.message, "others": others.message, "subject": subject.message])) }
   package static func `healthDiffers`(nodes: any MessageArgument, others: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The health of {subject} on {nodes} differs from that on {others}.", "{subject} 在 {nodes} 上的健康状态与 {others} 不同。"), ["nodes": nodes.message, "others": others.message, "subject": subject.message])) }
   package static func `weightDiffers`(nodes: any MessageArgument, others: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The weight of {subject} on {nodes} differs from that on {others}.", "{subject} 在 {nodes} 上的权重与 {others} 不同。"), ["nodes": nodes.message, "others": others.message, "subject": subject.message])) }
-  package static var `findCause`: Self { Self(message: Message(generated: Bilingual("It may still get calls. If the lists still differ after a few seconds, check the connections between the nodes (by default ports 8848, 7848 and, from 2.0 on, 9849), and run nacoscope on the logs of all nodes.", "它可能仍被调用。若几秒后列表仍不一致，请检查节点之间的连接（默认端口 8848、7848，2.0 起还有 9849），并用 nacoscope 分析所有节点的日志。"))) }
-  package static var `askTogether`: Self { Self(message: Message(generated: Bilingual("These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.", "这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。"))) }
   package static func `deleteAccepted`(answer: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The DELETE of {subject} {answer}, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.", "删除 {subject} 的请求{answer}，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。"), ["answer": answer.message, "subject": subject.message])) }
   package static var `answeredOK`: Self { Self(message: Message(generated: Bilingual("was answered “ok”", "返回了“ok”"))) }
   package static var `answerMissing`: Self { Self(message: Message(generated: Bilingual("may have been accepted (its answer is missing)", "可能已被接受（缺少其响应）"))) }
   package static func `protected`(nodes: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{subject} has reached its protection threshold on {nodes}: too few instances are healthy, so Nacos returns the unhealthy ones too, marked as healthy.", "{subject} 在 {nodes} 上已达到保护阈值：健康实例太少，Nacos 会把不健康的实例也标为健康并一起返回。"), ["nodes": nodes.message, "subject": subject.message])) }
-  package static var `checkRealHealth`: Self { Self(message: Message(generated: Bilingual("The console shows their real health. Start or remove the unhealthy instances, or lower protectThreshold.", "控制台可查看其真实健康状态。请启动或删除不健康的实例，或调低 protectThreshold。"))) }
-  package static var `stopOrDisable`: Self { Self(message: Message(generated: Bilingual("Stop the application, or take the instance offline with enabled=false. Then check the list of each node.", "请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。"))) }
   package static func `writeAccepted`(answer: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The request for {subject} {answer}, but nothing shows that every node has applied it.", "针对 {subject} 的请求{answer}，但没有迹象表明每个节点都已生效。"), ["answer": answer.message, "subject": subject.message])) }
-  package static var `compareLists`: Self { Self(message: Message(generated: Bilingual("Ask each node for its list, and give the commands with their output to nacoscope.", "请查询每个节点的列表，并把命令和输出一起交给 nacoscope。"))) }
   package static var `someInstance`: Self { Self(message: Message(generated: Bilingual("an instance", "某个实例"))) }
   package static func `membersHeader`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} member {count|list|lists}", "{count} 份成员列表"), ["count": count.message])) }
   package static var `membersAgree`: Self { Self(message: Message(generated: Bilingual("The member lists show no fault.", "成员列表没有显示故障。"))) }
@@ -602,15 +611,11 @@ package struct WordingTask: MessageArgument, Hashable {
   package static var `allNodes`: Self { Self(message: Message(generated: Bilingual("all nodes", "所有节点"))) }
   package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a node", "某节点"))) }
   package static func `openPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"), ["port": port.message])) }
-  package static func `awaitNode`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "该实例可能仍有流量，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。"), ["blocked": blocked.message])) }
-  package static func `awaitRaft`(blocked: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.", "暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。"), ["blocked": blocked.message])) }
   package static func `fixFirst`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"), ["blocked": blocked.message])) }
-  package static func `retryElsewhere`(through: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Try again through {through}.", "请经 {through} 重试。"), ["through": through.message])) }
   package static func `onlineOne`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是该实例仍处于注册状态）。"), ["instance": instance.message])) }
   package static func `weightUnknown`(weight: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command sets the weight to {weight}; edit it if yours differs.", "该命令会把权重设为 {weight}；若实际权重不同，请先修改。"), ["weight": weight.message])) }
   package static func `connectionExpires`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos should drop the old connection by {time}.", "Nacos 预计在 {time} 前清除旧连接。"), ["time": time.message])) }
   package static var `tryEachNode`: Self { Self(message: Message(generated: Bilingual("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))) }
-  package static func `awaitRepair`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.", "它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。"), ["blocked": blocked.message])) }
 }
 
 package struct WordingNote: MessageArgument, Hashable {
@@ -643,7 +648,6 @@ package struct WordingNote: MessageArgument, Hashable {
   package static var `someInstance`: Self { Self(message: Message(generated: Bilingual("an unknown instance", "未知实例"))) }
   package static func `troublesNote`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Input that could not be read: {count}, see “Logs and clocks”.", "有 {count} 项输入无法读取，见“日志与时钟”。"), ["count": count.message])) }
   package static func `statusWas`(status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("status {status}", "状态码 {status}"), ["status": status.message])) }
-  package static func `capped`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more not shown.", "此处省略 {count} 项。"), ["count": count.message])) }
   package static func `seeRest`(command: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Full list: `--format json`. To see one of them on every node: {command}.", "完整列表：`--format json`；查看其中一个在各节点上的情况：{command}。"), ["command": command.message])) }
   package static func `ofKind`(count: any CountedArgument, from: any MessageArgument, to: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Similar: {count} in total, from {from} to {to}.", "此类共 {count} 个，{from} 至 {to}。"), ["count": count.message, "from": from.message, "to": to.message])) }
   package static func `cutList`(count: any CountedArgument, list: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list “{list}” was shortened: {count} not shown.", "列表“{list}”已截断：省略 {count} 项。"), ["count": count.message, "list": list.message])) }
@@ -885,34 +889,6 @@ extension Facts.Timeline.State: MessageArgument {
   }
 }
 
-extension TimelineChart.BarStyle: MessageArgument {
-  package var message: Message {
-    switch self {
-    case .`shown`: return Message(generated: Bilingual("listed", "已列出"))
-    case .`wrong`: return Message(generated: Bilingual("still listed after offline or removal", "下线或注销后仍残留"))
-    case .`missing`: return Message(generated: Bilingual("running, but not listed", "运行中却缺失"))
-    case .`hidden`: return Message(generated: Bilingual("not listed", "未列出"))
-    case .`unknown`: return Message(generated: Bilingual("not known", "未知"))
-    case .`disturbed`: return Message(generated: Bilingual("node problem", "节点异常"))
-    case .`stall`: return Message(generated: Bilingual("stall", "卡顿"))
-    case .`collection`: return Message(generated: Bilingual("garbage collection", "垃圾回收"))
-    case .`restart`: return Message(generated: Bilingual("started again", "重新启动"))
-    }
-  }
-}
-
-extension TimelineChart.MarkerSymbol: MessageArgument {
-  package var message: Message {
-    switch self {
-    case .`takenAway`: return Message(generated: Bilingual("offline or removed", "下线或注销"))
-    case .`broughtBack`: return Message(generated: Bilingual("put online again", "重新上线"))
-    case .`failed`: return Message(generated: Bilingual("failed", "失败"))
-    case .`failedCall`: return Message(generated: Bilingual("failed call", "调用失败"))
-    case .`failedCallAfterDrop`: return Message(generated: Bilingual("failed call after the consumer's Nacos client dropped it", "消费者的 Nacos 客户端已摘除该实例后仍有调用失败"))
-    }
-  }
-}
-
 package struct WordingConsumer: MessageArgument, Hashable {
   package let message: Message
   package static var `disconnected`: Self { Self(message: Message(generated: Bilingual("not connected to Nacos", "未连上 Nacos"))) }
@@ -976,18 +952,6 @@ extension NodeProblem.Kind: MessageArgument {
   }
 }
 
-package struct WordingPicture: MessageArgument, Hashable {
-  package let message: Message
-  package static var `atAsked`: Self { Self(message: Message(generated: Bilingual("marked on the node that got the request", "标在接收请求的节点上"))) }
-  package static var `filter`: Self { Self(message: Message(generated: Bilingual("Show only: ip, port or service", "只显示：ip、端口或服务名"))) }
-  package static var `noMatch`: Self { Self(message: Message(generated: Bilingual("Nothing on this page matches.", "本页没有匹配的内容。"))) }
-  package static var `inWords`: Self { Self(message: Message(generated: Bilingual("As text", "文字说明"))) }
-  package static func `kept`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Written {time}. This page reloads while nacoscope follows the logs.", "写入时间：{time}；nacoscope 跟踪日志期间，本页会自动刷新。"), ["time": time.message])) }
-  package static func `notDrawn`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|instance is|instances are} not shown; use `nacoscope trace` to see any of them.", "另有 {count} 个实例未画出；可用 `nacoscope trace` 查看其中任意一个。"), ["count": count.message])) }
-  package static func `tracksNotDrawn`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("({count} {count|row|rows} omitted)", "（省略 {count} 行）"), ["count": count.message])) }
-  package static func `nodesNotDrawn`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|node|nodes} with problems {count|is|are} not shown.", "另有 {count} 个异常节点未画出。"), ["count": count.message])) }
-}
-
 package struct WordingSync: MessageArgument, Hashable {
   package let message: Message
   package static func `milliseconds`(number: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{number} ms", "{number} 毫秒"), ["number": number.message])) }
@@ -1004,52 +968,6 @@ package struct WordingSync: MessageArgument, Hashable {
   package static func `atLeast`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("at least {time}", "至少 {time}"), ["time": time.message])) }
   package static func `slowed`(from: any MessageArgument, slow: any MessageArgument, to: any MessageArgument, usual: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Sync from {from} to {to} slowed from {usual} to {slow}.", "{from} 到 {to} 的同步耗时从 {usual} 升至 {slow}。"), ["from": from.message, "slow": slow.message, "to": to.message, "usual": usual.message])) }
   package static func `slowedAndFailed`(count: any CountedArgument, from: any MessageArgument, slow: any MessageArgument, to: any MessageArgument, usual: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Sync from {from} to {to} slowed from {usual} to {slow}, then failed {count} {count|time|times}.", "{from} 到 {to} 的同步耗时从 {usual} 升至 {slow}，随后失败 {count} 次。"), ["count": count.message, "from": from.message, "slow": slow.message, "to": to.message, "usual": usual.message])) }
-}
-
-package struct WordingPage: MessageArgument, Hashable {
-  package let message: Message
-  package static var `toDo`: Self { Self(message: Message(generated: Bilingual("Left to do", "待处理"))) }
-  package static var `toCheck`: Self { Self(message: Message(generated: Bilingual("To check", "待确认"))) }
-  package static var `happened`: Self { Self(message: Message(generated: Bilingual("What happened", "事件经过"))) }
-  package static var `about`: Self { Self(message: Message(generated: Bilingual("About this report", "关于本报告"))) }
-  package static var `contents`: Self { Self(message: Message(generated: Bilingual("Contents", "目录"))) }
-  package static var `copy`: Self { Self(message: Message(generated: Bilingual("Copy", "复制"))) }
-  package static var `copied`: Self { Self(message: Message(generated: Bilingual("Copied", "已复制"))) }
-  package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more", "其余 {count} 项"), ["count": count.message])) }
-  package static func `moreInstances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|instance|instances}", "其余 {count} 个实例"), ["count": count.message])) }
-  package static func `logLines`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} log {count|line|lines}", "{count} 行日志"), ["count": count.message])) }
-  package static var `activity`: Self { Self(message: Message(generated: Bilingual("Incidents and changes over time", "故障与变更的时间分布"))) }
-  package static var `incident`: Self { Self(message: Message(generated: Bilingual("Incident", "故障"))) }
-  package static var `incidents`: Self { Self(message: Message(generated: Bilingual("Incidents", "故障"))) }
-  package static var `changes`: Self { Self(message: Message(generated: Bilingual("Changes", "变更"))) }
-  package static var `failedCalls`: Self { Self(message: Message(generated: Bilingual("Failed calls", "调用失败"))) }
-  package static var `noConsumerLogs`: Self { Self(message: Message(generated: Bilingual("Failed calls: no consumer log", "调用失败：没有消费者日志"))) }
-  package static func `duration`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Duration of {count} {count|incident|incidents}", "{count} 起故障的时长"), ["count": count.message])) }
-  package static func `durationSoFar`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|incident|incidents}, not over", "{count} 起故障，尚未结束"), ["count": count.message])) }
-  package static var `affectedServices`: Self { Self(message: Message(generated: Bilingual("Services affected", "受影响的服务"))) }
-  package static func `affectedNodes`(all: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nodes affected, of {all}", "受影响的节点，共 {all} 个"), ["all": all.message])) }
-  package static var `instances`: Self { Self(message: Message(generated: Bilingual("Instances that went offline or were removed", "被下线或摘除的实例"))) }
-  package static var `instance`: Self { Self(message: Message(generated: Bilingual("Instance", "实例"))) }
-  package static var `service`: Self { Self(message: Message(generated: Bilingual("Service", "服务"))) }
-  package static var `atEnd`: Self { Self(message: Message(generated: Bilingual("State at the end", "最终状态"))) }
-  package static var `lastChange`: Self { Self(message: Message(generated: Bilingual("Last change", "最后变化"))) }
-  package static var `lastRequest`: Self { Self(message: Message(generated: Bilingual("Last request", "最后一次请求"))) }
-  package static var `by`: Self { Self(message: Message(generated: Bilingual("Sent by", "请求来源"))) }
-  package static var `stillOnline`: Self { Self(message: Message(generated: Bilingual("still online", "仍在线"))) }
-  package static var `allNodes`: Self { Self(message: Message(generated: Bilingual("all nodes", "所有节点"))) }
-  package static var `clusters`: Self { Self(message: Message(generated: Bilingual("All clusters", "全部集群"))) }
-  package static var `cluster`: Self { Self(message: Message(generated: Bilingual("Cluster", "集群"))) }
-  package static var `state`: Self { Self(message: Message(generated: Bilingual("State", "状态"))) }
-  package static var `since`: Self { Self(message: Message(generated: Bilingual("Since", "开始时间"))) }
-  package static var `problem`: Self { Self(message: Message(generated: Bilingual("Main problem", "主要问题"))) }
-  package static var `needsAttention`: Self { Self(message: Message(generated: Bilingual("Needs attention", "需要处理"))) }
-  package static var `logsMissing`: Self { Self(message: Message(generated: Bilingual("Logs missing", "日志不全"))) }
-  package static var `healthy`: Self { Self(message: Message(generated: Bilingual("Healthy", "正常"))) }
-  package static var `filterClusters`: Self { Self(message: Message(generated: Bilingual("Show only: cluster or problem", "只显示：集群名或问题"))) }
-  package static var `affectedInstances`: Self { Self(message: Message(generated: Bilingual("Instances listed wrongly", "列表有误的实例"))) }
-  package static func `services`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Services with wrong lists ({count})", "列表有误的服务（{count} 个）"), ["count": count.message])) }
-  package static func `staleCount`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Stale (peak {count})", "残留（峰值 {count}）"), ["count": count.message])) }
-  package static func `missingCount`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Missing (peak {count})", "缺失（峰值 {count}）"), ["count": count.message])) }
 }
 
 package struct WordingReview: MessageArgument, Hashable {
@@ -1469,9 +1387,7 @@ package struct WordingCalls: MessageArgument, Hashable {
   package static func `otherInstances`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Other failed calls went to {names}.", "另有失败的调用发往 {names}。"), ["names": names.message])) }
 }
 
-package enum WordingCallAdvice: String, CaseIterable, Sendable { case `deregisterFirst`, `checkCrash`, `fixNode`, `checkWayToNacos`, `waitForCache`, `waitForRibbon`, `waitForDubbo`, `keepOneUp`, `checkNetwork`, `checkProvider`, `checkBoth`, `checkReach`, `upgrade`, `retryBalancer`, `retryWebClient`, `retryGateway`, `retryRibbon`, `retryDubbo`, `addProviderLog` }
-
-extension WordingCallAdvice {
+extension Facts.FailedCalls.Step {
   package func message(consumer: any MessageArgument, instance: any MessageArgument, ip: any MessageArgument, node: any MessageArgument, port: any MessageArgument, service: any MessageArgument) -> Message {
     switch self {
     case .`deregisterFirst`: return Message(generated: Bilingual("Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.", "停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。"))
@@ -1726,4 +1642,13 @@ package struct WordingTraffic: MessageArgument, Hashable {
   package static var `untimed`: Self { Self(message: Message(generated: Bilingual("the lines have no times", "日志没有时间"))) }
   package static func `regular`(count: any CountedArgument, interval: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} times, every {interval}", "{count} 次，每 {interval} 一次"), ["count": count.message, "interval": interval.message])) }
   package static func `irregular`(count: any CountedArgument, longest: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} times, up to {longest} apart", "{count} 次，最长间隔 {longest}"), ["count": count.message, "longest": longest.message])) }
+}
+
+package struct WordingValue: MessageArgument, Hashable {
+  package let message: Message
+  package static func `service`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("service {names}", "服务 {names}"), ["names": names.message])) }
+  package static func `client`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("client {names}", "客户端 {names}"), ["names": names.message])) }
+  package static func `member`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("node {names}", "节点 {names}"), ["names": names.message])) }
+  package static func `size`(sizes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("list size {sizes}", "列表大小 {sizes}"), ["sizes": sizes.message])) }
+  package static var `empty`: Self { Self(message: Message(generated: Bilingual("no instances in the list", "列表中没有实例"))) }
 }

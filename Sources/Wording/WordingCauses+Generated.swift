@@ -118,9 +118,7 @@ extension WordingDoubt: MessageArgument {
   }
 }
 
-package enum WordingListing: String, CaseIterable, Sendable { case `partialList`, `otherCluster`, `twin`, `registeredDisabled`, `otherSpelling`, `logMuted`, `failover`, `ignoredEmptyList`, `clientClosed`, `down`, `logsEnd`, `notConnected`, `noNamingLog`, `paused`, `beforeLogs`, `noList`, `noEarlierList`, `unnamedDeparture`, `changeNotLogged`, `heldTwice`, `logHole`, `logsMissing`, `slept`, `neverRegistered`, `noAccessLog`, `unidentifiedWrite`, `ambiguousList`, `sharedAddress`, `failedWrite`, `offlineMayHaveExpired`, `tooRecent`, `noRaftLog`, `nodeProblem`, `missedPush`, `noLeader`, `notApplied`, `incompleteList`, `disconnected` }
-
-extension WordingListing {
+extension ListingReason {
   package func message(duration: any MessageArgument, node: any MessageArgument, time: any MessageArgument) -> Message {
     switch self {
     case .`partialList`: return Message(generated: Bilingual("A list that {node} pushed lacks the instance, but no request took it offline. The subscriber may have asked for another Nacos cluster.", "{node} 推送的列表中没有该实例，但没有请求将其下线。订阅者可能订阅的是其他 Nacos 集群。"), ["node": node.message])

@@ -5,9 +5,9 @@ package import Primitives
 // Narrows a report to one instance, service, client, node or application.
 extension Facts {
   /// The names of the consumers that the report is narrowed to.
-  var askedConsumers: Set<InputText> { Set(askedName.map(consumers(named:))?.map(\.name) ?? []) }
+  package var askedConsumers: Set<InputText> { Set(askedName.map(consumers(named:))?.map(\.name) ?? []) }
 
-  func consumers(named word: InputText) -> [Consumer] { consumers.named(word) }
+  package func consumers(named word: InputText) -> [Consumer] { consumers.named(word) }
 
   /// True if the report has an ip, ip:port, service, client, node or application of that name.
   package func mentions(_ word: InputText) -> Bool {
@@ -53,7 +53,7 @@ extension Facts {
   /// The subjects that `word` names.
   ///
   /// Servers do not log the port of a gRPC client, so an ip:port also names its bare ip.
-  func subjects(named word: InputText) -> Set<Subject> {
+  package func subjects(named word: InputText) -> Set<Subject> {
     let all = allSubjects
     let exact = all.filter { $0.names.contains(word) }
     guard let port = word.port else { return exact }

@@ -5,7 +5,7 @@ import Analysis
 extension Facts {
   /// Sets the findings, most severe first.
   /// - Complexity: O(n log n)
-  mutating func setFindings(_ all: [Finding]) {
+  package mutating func setFindings(_ all: [Finding]) {
     findings = all.sorted(on: { (-$0.severity.rank, $0.interval.from ?? 0, $0.rule, $0.id) }, by: <)
   }
 

@@ -1,6 +1,6 @@
 import Analysis
 import Detectors
-import Primitives
+package import Primitives
 
 // The histories of instances, and their wrong listings.
 extension FactsBuilder {

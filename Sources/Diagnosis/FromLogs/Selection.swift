@@ -1,4 +1,4 @@
-package import Analysis
+import Analysis
 import Detectors
 package import Primitives
 

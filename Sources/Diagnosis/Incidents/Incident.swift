@@ -65,7 +65,7 @@ package struct Incident {
   }
 
   /// The findings that instances or their consumers suffered from.
-  var harmfulFindings: [Facts.Finding] {
+  package var harmfulFindings: [Facts.Finding] {
     findings.borrowed.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.isAboutCalls) }
   }
 

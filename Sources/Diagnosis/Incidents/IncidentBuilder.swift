@@ -3,8 +3,8 @@ import Detectors
 import Primitives
 
 /// Completes an incident from its parts: its kind, subjects, tasks, severity and end.
-struct IncidentBuilder {
-  let facts: Facts
+package struct IncidentBuilder {
+  package let facts: Facts
   let scope: Facts.Scope
   let tasks: [Diagnosis.Task]
   /// The indices in `tasks` by the id of their source.
@@ -13,7 +13,7 @@ struct IncidentBuilder {
   /// How long an incident that keeps hurting further instances must have stopped doing so, in ms.
   private static let quietMs = Trouble.gapMs
   /// How long the first symptoms of a fault usually precede its cause and its worst consequences, in ms.
-  static let unfoldingMs = OwnDuration.seconds(15)
+  package static let unfoldingMs = OwnDuration.seconds(15)
 
   init(_ facts: Facts, tasks: [Diagnosis.Task]) {
     self.facts = facts
@@ -41,8 +41,15 @@ struct IncidentBuilder {
     }
   }
 
+  /// Findings that belong to no incident, as one that is over.
+  package func risk(of findings: [Facts.Finding]) -> Incident {
+    var risk = completed(Incident(kind: .other, findings: findings))
+    risk.isOver = true
+    return risk
+  }
+
   /// One incident with the parts of all these.
-  func merged(_ all: [Incident]) -> Incident {
+  package func merged(_ all: [Incident]) -> Incident {
     guard all.count > 1 else { return all[0] }
     return completed(
       Incident(
@@ -54,7 +61,7 @@ struct IncidentBuilder {
   }
 
   /// Decides everything about an incident that follows from its problems, departure, findings, operations and issues.
-  func completed(_ parts: Incident) -> Incident {
+  package func completed(_ parts: Incident) -> Incident {
     var made = parts
     made.findings = made.findings.worstFirst
     made.harm = Harm(made.wrongListings)
@@ -85,7 +92,7 @@ struct IncidentBuilder {
   }
 
   /// The time until which further consequences are to be expected, so that the end is not announced before it.
-  func settlement(of incident: Incident) -> Int64 {
+  package func settlement(of incident: Incident) -> Int64 {
     let settled = facts.settlement(of: incident.nodeProblems)
     let starts = incident.harmfulFindings.filter { !$0.isOutage }.map(\.start)
     guard let first = starts.min(), let last = starts.max(),

@@ -3,7 +3,7 @@ import Detectors
 import Primitives
 
 /// A finding, an operation or an unresolved issue, reduced to what decides its incident.
-struct Trouble {
+package struct Trouble {
   /// Something that troubles can have in common.
   enum Key: Hashable {
     case instance(Facts.Subject)
@@ -40,7 +40,7 @@ struct Trouble {
   private(set) var circumstances: [Relation] = []
 
   /// The longest gap between troubles that count as simultaneous, in ms.
-  static let gapMs = OwnDuration.minutes(1)
+  package static let gapMs = OwnDuration.minutes(1)
 
   var findingIndex: Int? { if case .finding(let index) = member { index } else { nil } }
 

@@ -1,5 +1,6 @@
 import Analysis
 import Explaining
+import JSON
 import Primitives
 
 /// The instances of one service that one node returned over HTTP.

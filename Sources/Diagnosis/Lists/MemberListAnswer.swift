@@ -1,5 +1,6 @@
 import Analysis
 package import Detectors
+package import JSON
 import Primitives
 
 /// A node's answer to a request for the members of its cluster.

@@ -9,7 +9,7 @@ extension Facts {
       let logs: [String]
       /// The time of its first line.
       package let begin: Int64?
-      let isV1: Bool
+      package let isV1: Bool
     }
 
     package let writers: [Writer]

@@ -17,7 +17,7 @@ package struct Facts: Sendable {
   /// The members of the cluster when the logs end, or as they answered.
   package var members: [Member] = []
   /// The number of members whose logs were not given.
-  var unreadMemberCount = 0
+  package var unreadMemberCount = 0
   package var operations: [Operation] = []
   /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
   /// them.
@@ -32,7 +32,7 @@ package struct Facts: Sendable {
   /// True if the shutdown ended nodes that were still starting.
   package var gaveUpStarting = false
   /// True if the logs show that the servers run standalone.
-  var isStandalone = false
+  package var isStandalone = false
   /// Nodes still starting when their logs end, with the time the start began.
   package var starting: [(node: InputText, since: Int64)] = []
   /// Whether the latest logged start succeeded, by application name.
@@ -52,7 +52,7 @@ package struct Facts: Sendable {
   /// The numbers of instances, if metrics are written.
   package var instanceCounts: InstanceCounts?
   /// The name that `about` narrowed the report to.
-  var askedName: InputText?
+  package var askedName: InputText?
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
   package var harmless: [PatternSummary] = []
@@ -66,7 +66,7 @@ package struct Facts: Sendable {
   package var traffic: [TrafficSeries] = []
   package private(set) var input = InputKind.nothing(.applications)
   /// True if dated application lines are followed by lines that have only a time of day.
-  var endsUndated: Bool {
+  package var endsUndated: Bool {
     input.logs == .applications && span.to.map(SyntheticTime.holds) == false
       && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
   }
@@ -113,7 +113,7 @@ package struct Facts: Sendable {
   /// Command-line options that exclude something from the report.
   package var filters: [Filter] = []
   /// The time that `--since` and `--until` select, with the problems that reach beyond it.
-  var selectedSpan = Interval()
+  package var selectedSpan = Interval()
   /// The time given with `--until`, if the logs go on after it.
   var until: Int64?
   /// True if a time range or an incident was selected, and that hides no task.
@@ -152,17 +152,17 @@ package struct Facts: Sendable {
     /// The time of the newest line, on the node's own clock.
     package var newest: Int64?
     /// What the node's lane in a chart shows, by kind and then by time.
-    var activity: [Activity] = []
+    package var activity: [Activity] = []
     /// The longest stall of a second or more in the last 15 minutes, or 0; nil if the logs would not show one.
     package var longestRecentStallMs: Int64?
     package init() {}
 
-    struct Activity: Sendable {
-      enum Kind: Sendable { case stall, collection, restart }
+    package struct Activity: Sendable {
+      package enum Kind: Sendable { case stall, collection, restart }
 
-      var kind: Kind
-      var from: Int64
-      var to: Int64
+      package var kind: Kind
+      package var from: Int64
+      package var to: Int64
     }
   }
 

@@ -1,6 +1,6 @@
 import Analysis
 import Detectors
-import Primitives
+package import Primitives
 
 extension Facts {
   /// A row of the member table.
@@ -14,29 +14,29 @@ extension Facts {
       case noLeader = "no-leader"
     }
 
-    var node: InputText
+    package var node: InputText
     /// Nil if the logs do not show it.
-    var address: InputText?
-    var version: InputText?
+    package var address: InputText?
+    package var version: InputText?
     /// The node's state in each other member's list; nil where that list lacks it.
-    var seenAs: [(observer: InputText, state: MemberView.State?)] = []
-    var role: Role?
-    var term: Int64?
+    package var seenAs: [(observer: InputText, state: MemberView.State?)] = []
+    package var role: Role?
+    package var term: Int64?
     /// The instances that it lists, and the clients that it is responsible for; only answers show these.
-    var instanceCount: Int?
-    var connectionCount: Int?
+    package var instanceCount: Int?
+    package var connectionCount: Int?
     /// True if it was asked and did not answer.
-    var isSilent = false
+    package var isSilent = false
 
     /// False if its peers or its raft group show that something is wrong.
-    var isWell: Bool {
+    package var isWell: Bool {
       !isSilent && seenAs.allSatisfy { $0.state?.isMissed == false }
         && [nil, .leader, .follower].contains(role)
     }
   }
 
   /// The node problems that continue and are a state of the members, which no list of instances need show.
-  var memberProblems: [NodeProblem] {
+  package var memberProblems: [NodeProblem] {
     nodeProblems.filter {
       !$0.isOver
         && ($0.isFromAnswers || [.outsideRaft, .addressChanged, .misconfigured].contains($0.kind))
@@ -44,12 +44,12 @@ extension Facts {
   }
 
   /// The longest recent stall of a member in ms; nil without logs that would show one.
-  func longestRecentStallMs(of member: Member) -> Int64? {
+  package func longestRecentStallMs(of member: Member) -> Int64? {
     nodes.first { $0.id == member.node }?.longestRecentStallMs
   }
 
   /// True if only answers were read, and they show no fault of the members of a cluster.
-  var leavesRaftUnproved: Bool { !input.hasRecords && members.count > 1 && memberProblems.isEmpty }
+  package var leavesRaftUnproved: Bool { !input.hasRecords && members.count > 1 && memberProblems.isEmpty }
 
   /// The findings that have `calls`, ordered by their first failed call.
   /// - Complexity: O(findings), plus sorting the result
@@ -58,12 +58,12 @@ extension Facts {
   }
 
   /// The warnings about what can break later, the worst first.
-  var risks: [Finding] {
+  package var risks: [Finding] {
     findings.filter { $0.isRisk && $0.isOngoing }.sorted(on: \.severity, by: >)
   }
 
   /// The parts of Nacos that still do not work.
-  var malfunctions: [Finding] { findings.filter { $0.isMalfunction && $0.isOngoing } }
+  package var malfunctions: [Finding] { findings.filter { $0.isMalfunction && $0.isOngoing } }
 }
 
 extension Facts.Member {

@@ -56,6 +56,16 @@ extension Facts.NodeProblem {
     }
   }
 
+  /// The doubt that a statement about the problem must add, given one of its own.
+  ///
+  /// A lack of CPU is always inferred from stalls, so its name already says "probably".
+  package func verdictOfSentence(atMost limit: Certainty = .proved) -> Certainty {
+    guard case .observed(let details) = origin, details.problem.cause == .cpu, kind == .slow,
+      details.problem.longestStallMs > 0, candidates.isEmpty
+    else { return min(verdict, limit) }
+    return .proved
+  }
+
   /// True if nothing is to be learnt from an outage that is over: a first start, a departure or an orderly restart.
   var isUneventfulOutage: Bool {
     guard kind == .down, isOver else { return false }

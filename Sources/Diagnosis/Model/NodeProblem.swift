@@ -72,7 +72,7 @@ extension Facts {
     package var isRestart: Bool { isOrderly && isOver && !hasLeft }
 
     /// The channels that the problem blocked, and when.
-    var blockage: Blockage {
+    package var blockage: Blockage {
       let began = interval.from.map(Instant.init) ?? .distantPast
       return Blockage(
         (cause ?? kind?.usualCause)?.definition ?? .unknown, began: began,
@@ -183,6 +183,9 @@ extension [Facts.NodeProblem] {
 }
 
 extension PodOutage {
+  /// When the container ended or, if none ran, when the outage began.
+  package var at: Int64 { stoppedAt ?? began }
+
   /// True if waiting is unlikely to bring the node back.
   package var isStuck: Bool { isFault && (isRepeated || restartedAt == nil) }
 }

@@ -110,3 +110,27 @@ extension Facts.UnresolvedIssue {
     return details.nodeCount > 1 && nodes.count == details.nodeCount
   }
 }
+
+extension Facts.UnresolvedIssue {
+  fileprivate static let idPrefix = "u-"
+
+  /// The id under which the issue is tracked and stored.
+  package var memberID: String {
+    let names = [subject.namespace, subject.group, subject.service, subject.ip]
+    let parts = [kind.rawValue] + names.map { $0?.unredacted ?? "" } + [operation ?? ""]
+    let key = Array(parts.joined(separator: "\n").utf8)
+    return Self.idPrefix + SHA256.hexadecimal(key.span).prefix(16)
+  }
+
+  /// The issue as a finding with an id of its own.
+  package var asMember: Facts.Finding {
+    var finding = asFinding
+    finding.id = memberID
+    finding.verdict = isCertain ? finding.verdict : .possible
+    return finding
+  }
+}
+
+extension Facts.Finding {
+  package var isUnresolvedIssue: Bool { id.hasPrefix(Facts.UnresolvedIssue.idPrefix) }
+}

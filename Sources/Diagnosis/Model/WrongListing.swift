@@ -5,7 +5,10 @@ package import Primitives
 extension Facts {
   /// A row of the table from which every output takes who listed what wrongly, and for how long.
   package struct WrongListing: Sendable, Equatable {
-    package var kind: Detectors.WrongListing.Kind
+    package typealias Kind = Detectors.WrongListing.Kind
+    package typealias Mechanism = Detectors.WrongListing.Mechanism
+
+    package var kind: Kind
     package var subject: Subject
     package var node: InputText
     package var from: Int64
@@ -15,7 +18,7 @@ extension Facts {
     /// True if it ends only because the node stopped, or its logs no longer show the instance.
     package var isCutShort = false
     package internal(set) var isCertain = true
-    package var mechanism = Detectors.WrongListing.Mechanism.unknown
+    package var mechanism = Mechanism.unknown
     /// The ids of the requests that the list contradicts, oldest first.
     package var operations: [String] = []
     /// The ids of the finding that reports it, and of the node problem that explains it.
@@ -28,7 +31,7 @@ extension Facts {
     private var emptyRange: Range<Instant>?
 
     package init(
-      _ kind: Detectors.WrongListing.Kind, _ subject: Subject, on node: InputText, from: Int64,
+      _ kind: Kind, _ subject: Subject, on node: InputText, from: Int64,
       to: Int64, isOver: Bool = true
     ) {
       (self.kind, self.subject, self.node) = (kind, subject, node)

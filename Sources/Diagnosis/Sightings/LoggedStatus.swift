@@ -59,7 +59,7 @@ struct LoggedStatus {
     func reason(_ doubt: ClusterStatus.ListDoubt) -> ClusterStatus.Reason {
       .list(doubt, node: sighting.node, source: source)
     }
-    var logged = row.nodes[sighting.node, default: .init(state: .unknown)]
+    var logged = row.nodes[sighting.node, default: .unknown]
     let changed = [logged.since, row.lastChange?.at].compactMap(\.self).reduce(.min, max)
     let latest = time?.upperBound ?? .max
     guard latest >= changed else { return nil }

@@ -144,7 +144,7 @@ struct SavedLists {
     status.instances[index] = row
     return decisive.sorted { $0.key < $1.key }.map { node, sighting in
       var settled = sighting
-      settled.state = row.nodes[node, default: .init(state: .unknown)].state
+      settled.state = row.nodes[node, default: .unknown].state
       return settled
     }
   }

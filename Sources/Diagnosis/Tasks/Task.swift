@@ -28,6 +28,9 @@ extension Diagnosis {
       /// Tasks of several kinds that began with one fault, which has a task of its own.
       package static let aftermath = Self(key: .aftermath)
 
+      /// True for the failed clicks of one request, whose instance no line names.
+      package var isOfClicks: Bool { if case .operation = key { true } else { false } }
+
       package static func findings(like finding: Facts.Finding) -> Self { Self(key: .finding(kind: finding.kind)) }
     }
 
@@ -39,7 +42,7 @@ extension Diagnosis {
     /// The tasks that users see as one: those of a kind, and those of other kinds with the same repair.
     package fileprivate(set) var group: Group
 
-    init(isCertain: Bool, source: TaskSource) {
+    package init(isCertain: Bool, source: TaskSource) {
       self.isCertain = isCertain
       self.source = source
       let key: Group.Key =

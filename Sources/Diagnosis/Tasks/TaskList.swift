@@ -1,5 +1,5 @@
 import Analysis
-package import Detectors
+import Detectors
 import Primitives
 
 /// Decides what is left to do or to check when the logs end, and in which order.

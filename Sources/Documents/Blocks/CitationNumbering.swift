@@ -1,22 +1,22 @@
 /// Replaces the evidence ids of a document with the numbers 1, 2, … in reading order.
-struct CitationNumbering {
+package struct CitationNumbering {
   private var numbers: [String: Int] = [:]
 
-  init(_ blocks: [DocumentBlock]) {
+  package init(_ blocks: [DocumentBlock]) {
     for id in blocks.flatMap(\.phrases).flatMap(\.evidence) where numbers[id] == nil {
       numbers[id] = numbers.count + 1
     }
   }
 
   /// The lines with their numbers as ids, in that order.
-  func apply(to lines: [CitedLine]) -> [CitedLine] {
+  package func apply(to lines: [CitedLine]) -> [CitedLine] {
     lines.sorted { numbers[$0.id] ?? 0 < numbers[$1.id] ?? 0 }.map {
       CitedLine(id: number($0.id), location: $0.location, text: $0.text)
     }
   }
 
   /// The blocks with numbers in their links.
-  func apply(to blocks: [DocumentBlock]) -> [DocumentBlock] {
+  package func apply(to blocks: [DocumentBlock]) -> [DocumentBlock] {
     blocks.map { block in
       switch block {
       case .heading(let title, let level): .heading(numbered(title), level: level)

@@ -24,7 +24,7 @@ package enum DocumentBlock: Sendable, Equatable {
   case ofRun([DocumentBlock])
 
   /// All text in the block, in order, except cited lines and commands.
-  var phrases: [RichText] {
+  package var phrases: [RichText] {
     switch self {
     case .heading(let phrase, _), .paragraph(let phrase): [phrase]
     case .list(let items, _), .checklist(let items): items
@@ -43,7 +43,13 @@ package struct Table: Sendable, Equatable {
   /// The cells of each row, from top to bottom.
   package var rows: [[RichText]]
   /// The HTML link target of each row's first cell, as relative path components, by row index.
-  var pages: [Int: [String]] = [:]
+  package var pages: [Int: [String]] = [:]
+
+  package init(head: [RichText], rows: [[RichText]], pages: [Int: [String]] = [:]) {
+    self.head = head
+    self.rows = rows
+    self.pages = pages
+  }
 }
 
 /// A line of a log that a document cites.
@@ -54,4 +60,10 @@ package struct CitedLine: Sendable, Equatable {
   package var location: RichText
   /// The record as it was written.
   package var text: String
+
+  package init(id: String, location: RichText, text: String) {
+    self.id = id
+    self.location = location
+    self.text = text
+  }
 }

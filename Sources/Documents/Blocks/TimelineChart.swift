@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 /// A format-independent chart of instance visibility: one track per instance and node or consumer, with node problems on top.
 ///
@@ -25,7 +25,7 @@ package struct TimelineChart: Sendable, Equatable {
     case collection = "%"
     case restart = "|"
 
-    var isFault: Bool { self == .wrong || self == .missing || self == .disturbed }
+    package var isFault: Bool { self == .wrong || self == .missing || self == .disturbed }
   }
 
   /// The operation or failed call that a marker shows; the raw value is its symbol in text charts.
@@ -49,12 +49,26 @@ package struct TimelineChart: Sendable, Equatable {
     package var label = RichText()
     /// The bar's tooltip: its state and time range.
     package var tooltip: RichText
+
+    package init(from: Int64, to: Int64, shade: BarStyle, label: RichText = RichText(), tooltip: RichText) {
+      self.from = from
+      self.to = to
+      self.shade = shade
+      self.label = label
+      self.tooltip = tooltip
+    }
   }
 
   package struct OperationMarker: Sendable, Equatable {
     package var at: Int64
     package var sign: MarkerSymbol
     package var tooltip: RichText
+
+    package init(at: Int64, sign: MarkerSymbol, tooltip: RichText) {
+      self.at = at
+      self.sign = sign
+      self.tooltip = tooltip
+    }
   }
 
   /// One horizontal track of the chart, for one node or consumer, or several that look the same.
@@ -67,11 +81,21 @@ package struct TimelineChart: Sendable, Equatable {
     package var others = 0
     package var isConsumer = false
     /// True if the bars are only the wrong listings of a whole service.
-    var isService = false
+    package var isService = false
     /// The stalls, collections and restarts in a node's lane; later ones are drawn over earlier ones and over `bars`.
     package var activity: [Bar] = []
+
+    package init(name: RichText, bars: [Bar], marks: [OperationMarker] = [], others: Int = 0, isConsumer: Bool = false, isService: Bool = false, activity: [Bar] = []) {
+      self.name = name
+      self.bars = bars
+      self.marks = marks
+      self.others = others
+      self.isConsumer = isConsumer
+      self.isService = isService
+      self.activity = activity
+    }
     /// The track's name, followed by the number of other merged nodes.
-    var title: RichText { others > 0 ? "\(name) +\(others)" : name }
+    package var title: RichText { others > 0 ? "\(name) +\(others)" : name }
   }
 
   /// The part of the chart that shows one instance, with a horizontal track for each node.
@@ -84,6 +108,14 @@ package struct TimelineChart: Sendable, Equatable {
     package var alike = 0
     /// A sentence that counts the consumers that are not drawn; empty if there are none.
     package var note = RichText()
+
+    package init(address: String, service: String, strips: [NodeTrack], alike: Int = 0, note: RichText = RichText()) {
+      self.address = address
+      self.service = service
+      self.strips = strips
+      self.alike = alike
+      self.note = note
+    }
   }
 
   /// The start of the time axis, in ms since the epoch.
@@ -99,23 +131,35 @@ package struct TimelineChart: Sendable, Equatable {
   /// A sentence that counts the nodes with problems that are not drawn; empty if there are none.
   package var nodesLeftOut = RichText()
   /// The number of tracks that were removed to limit the height of a text chart.
-  var omittedTracks = 0
+  package var omittedTracks = 0
+
+  package init(from: Int64, to: Int64, ticks: [AxisTick], nodes: [NodeTrack], rows: [InstanceRow], language: Language, leftOut: Int, nodesLeftOut: RichText = RichText(), omittedTracks: Int = 0) {
+    self.from = from
+    self.to = to
+    self.ticks = ticks
+    self.nodes = nodes
+    self.rows = rows
+    self.language = language
+    self.leftOut = leftOut
+    self.nodesLeftOut = nodesLeftOut
+    self.omittedTracks = omittedTracks
+  }
 
   /// Translates the legend, which has no input text.
-  var words: Localizer {
+  package var words: Localizer {
     var options = RenderOptions()
     options.language = language
     return Localizer(Redactor(options))
   }
 
   /// The kinds of activity that occur in the lanes of the nodes.
-  var activityStyles: [BarStyle] {
+  package var activityStyles: [BarStyle] {
     let used = Set(nodes.flatMap(\.activity).map(\.shade))
     return [.stall, .collection, .restart].filter(used.contains)
   }
 
   /// The markers of failed calls that occur in the chart.
-  var callSymbols: [MarkerSymbol] {
+  package var callSymbols: [MarkerSymbol] {
     let used = Set(rows.flatMap(\.strips).flatMap(\.marks).map(\.sign))
     return MarkerSymbol.allCases.filter { $0.isCall && used.contains($0) }
   }
@@ -123,7 +167,7 @@ package struct TimelineChart: Sendable, Equatable {
 
 extension TimelineChart {
   /// The state that covers most of a column's time range; a faulty state wins if it covers a quarter.
-  static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar])
+  package static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar])
     -> TimelineChart.BarStyle
   {
     var best = TimelineChart.BarStyle.hidden
@@ -145,4 +189,9 @@ extension TimelineChart {
 package struct AxisTick: Sendable, Equatable {
   package var at: Int64
   package var label: RichText
+
+  package init(at: Int64, label: RichText) {
+    self.at = at
+    self.label = label
+  }
 }

@@ -27,7 +27,7 @@ package struct RenderOptions: Sendable {
   /// Whether findings make the exit status 1, which a short answer without a task has to explain.
   package var exitsWithFindings = false
 
-  var showsAll: Bool { all == true }
+  package var showsAll: Bool { all == true }
 
   /// Creates the defaults: English, redacted, unmasked and without colour.
   package init() {}

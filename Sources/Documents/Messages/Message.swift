@@ -110,6 +110,7 @@ package struct Message: Sendable, Hashable, NeedsRedaction {
 
   /// The message with other templates, each of which may only use the placeholders of the one that it replaces.
   package func replacing(templates: [Bilingual: Bilingual]) -> Message {
+    if templates.isEmpty { return self }
     switch content {
     case .template(let template, let arguments):
       let inner = arguments.map {

@@ -4,14 +4,14 @@ import Primitives
 package enum TimeFormatter {
 
   /// Formats a time as `2026-11-22T22:09:39.767Z`; nil outside the years 1–9999 that RFC 3339 covers.
-  static func rfc3339(_ milliseconds: Int64) -> String? {
+  package static func rfc3339(_ milliseconds: Int64) -> String? {
     RFC3339.years.contains(milliseconds) ? RFC3339.text(milliseconds) : nil
   }
 
   /// Formats a time as `2026-11-22 22:09:39.767` at the given UTC offset, or `–` outside the years 1–9999.
   ///
   /// A time from an undated line is shown without a date.
-  static func dateAndTime(_ milliseconds: Int64, offsetMinutes: Int = 0) -> String {
+  package static func dateAndTime(_ milliseconds: Int64, offsetMinutes: Int = 0) -> String {
     if SyntheticTime.holds(milliseconds) { return time(milliseconds, offsetMinutes: offsetMinutes) }
     guard let text = rfc3339(milliseconds + Int64(offsetMinutes) * 60_000) else { return "–" }
     return text.prefix(10) + " " + text.dropFirst(11).dropLast()

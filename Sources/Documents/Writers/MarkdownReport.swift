@@ -10,12 +10,12 @@ package enum MarkdownReport {
   package static let runCloses = "<!-- /run -->"
 
   /// Renders document blocks as Markdown; `isCompact` omits the blank line after headings.
-  static func render(_ blocks: [DocumentBlock], isCompact: Bool = false) -> String {
+  package static func render(_ blocks: [DocumentBlock], isCompact: Bool = false) -> String {
     lines(blocks, isCompact).map { $0 + "\n" }.joined()
   }
 
   /// The number of lines that the blocks have in a report, including blank ones.
-  static func lineCount(_ blocks: [DocumentBlock]) -> Int {
+  package static func lineCount(_ blocks: [DocumentBlock]) -> Int {
     render(blocks, isCompact: true).utf8.count { $0 == 0x0A }
   }
 

@@ -1,7 +1,7 @@
 import Primitives
 
 /// Renders a chart as text; symbols are ASCII, so that they align in any chat, font or terminal.
-struct TextChartRenderer {
+package struct TextChartRenderer {
   private let picture: TimelineChart
   /// The line width in columns; `margin` is the width before the bars, and `cells` that of the bars.
   private let width: Int
@@ -12,7 +12,7 @@ struct TextChartRenderer {
   ///
   /// At full size, a chart uses 96 of the 100 columns that fit everywhere.
   /// - Complexity: O(strips × cells)
-  static func lines(_ picture: TimelineChart, width: Int = 100) -> [RichText] {
+  package static func lines(_ picture: TimelineChart, width: Int = 100) -> [RichText] {
     let names = (picture.nodes + picture.rows.flatMap(\.strips)).map(\.title.plainText)
     let longest = names.map { TextColumns.width(Escaping.visible($0)) }.max() ?? 0
     let margin = width >= 96 ? 22 : min(22, longest + 4)

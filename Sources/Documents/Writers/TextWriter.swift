@@ -3,11 +3,11 @@ import Primitives
 /// Renders rich text and blocks as plain text, optionally with terminal colours.
 ///
 /// These colours are the only escape sequences that the tool writes, and each is reset.
-struct TextWriter: Sendable {
+package struct TextWriter: Sendable {
   let hasColours: Bool
   /// Whether to wrap paragraphs and list items for a terminal; otherwise each is one line, which suits `grep`.
-  var wraps = false
-  var width = TextColumns.lineWidth
+  package var wraps = false
+  package var width = TextColumns.lineWidth
 
   /// A stand-in for a non-breaking space; `Escaping.terminal` removes this character from untrusted text.
   private static let nonBreakingSpace: Character = "\u{1}"
@@ -17,7 +17,7 @@ struct TextWriter: Sendable {
   /// Converts rich text to terminal-safe text; no other function does.
   ///
   /// `blank` replaces the spaces in names and commands.
-  func line(_ phrase: RichText, blank: Character = " ") -> String {
+  package func line(_ phrase: RichText, blank: Character = " ") -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
       case .own(let words), .link(let words): text += words
@@ -52,7 +52,7 @@ struct TextWriter: Sendable {
   }
 
   /// Renders the blocks, separated by blank lines.
-  func text(_ blocks: [DocumentBlock]) -> String {
+  package func text(_ blocks: [DocumentBlock]) -> String {
     blocks.map { block in lines(block).map { $0 + "\n" }.joined() }.joined(separator: "\n")
   }
 
@@ -77,7 +77,7 @@ struct TextWriter: Sendable {
   /// Wraps text after a prefix; continuation lines align with the first word, or start at `indent`.
   ///
   /// Commands are never broken, so that they can be pasted.
-  func wrapped(_ phrase: RichText, prefix mark: String = "", indent: Int? = nil) -> [String] {
+  package func wrapped(_ phrase: RichText, prefix mark: String = "", indent: Int? = nil) -> [String] {
     guard wraps else { return [mark + line(phrase)] }
     let text = line(phrase, blank: TextWriter.nonBreakingSpace)
     return wrapText(text, prefix: mark, indent: indent ?? TextColumns.width(mark))
@@ -130,7 +130,12 @@ struct TextWriter: Sendable {
 }
 
 extension TextWriter {
-  init(_ options: RenderOptions) {
+  package init(_ options: RenderOptions) {
     self.init(hasColours: options.colors, wraps: options.wraps, width: options.width)
+  }
+
+  /// Creates a writer that wraps at this width, whatever the options say.
+  package init(_ options: RenderOptions, wrappingAt width: Int) {
+    self.init(hasColours: options.colors, wraps: true, width: width)
   }
 }

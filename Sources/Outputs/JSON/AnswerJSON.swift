@@ -14,12 +14,12 @@ package enum AnswerJSON {
   ]
 
   /// Encodes the answer as one line of JSON, ending with a newline.
-  package static func bytes(_ facts: Facts, _ options: RenderOptions) -> [UInt8] {
-    let wording = Wording(facts, options)
+  package static func bytes(_ diagnosis: Diagnosis, _ options: RenderOptions) -> [UInt8] {
+    let wording = Wording(diagnosis, options)
     let answer = ShortAnswer(wording).withFirstSteps(wording.words)
     let summary = wording.incidents.first.map { IncidentSummary($0, wording) }
     let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
-    let records = Dictionary(firstOf: facts.evidence.read(cited).map { ($0.id, $0) })
+    let records = Dictionary(firstOf: wording.allFacts.evidence.read(cited).map { ($0.id, $0) })
     return limitSteps.lazy.map { bytes(answer, summary, wording, records, $0) }.first {
       $0.count <= maxBytes
     } ?? []

@@ -1,3 +1,5 @@
+import Primitives
+
 extension JSONWriter {
   /// Writes the members of a `failedCalls` entry of the report.
   mutating func failedCalls(of finding: Facts.Finding) {

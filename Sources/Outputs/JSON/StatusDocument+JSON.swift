@@ -3,7 +3,7 @@ import Primitives
 extension StatusDocument {
   /// The status as `nacoscope.status/1`.
   package var json: [UInt8] {
-    let status = sections.allFacts.status ?? ClusterStatus()
+    let status = wording.allFacts.status ?? ClusterStatus()
     return JSONWriter.document("nacoscope.status/1", words.redactor) { json in
       json.member("at", at: status.at)
       json.member("outcome", verdict.outcome)

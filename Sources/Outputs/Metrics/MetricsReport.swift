@@ -11,16 +11,17 @@ package enum MetricsReport {
 
   /// Renders the complete metrics file.
   /// - Complexity: O(findings + operations + services), plus sorting the series
-  package static func render(_ whole: Facts, _ options: RenderOptions = .init()) -> String {
-    let facts = whole.withoutKnown
+  package static func render(_ whole: Diagnosis, _ options: RenderOptions = .init()) -> String {
+    let diagnosis = whole.withoutKnown
+    let facts = diagnosis.facts
     // Not the wall clock: with a wrong time zone, nothing would ever be recent.
     let end = (facts.span.to ?? 0) + options.silenceMs
     var file = MetricsFile(cluster: facts.cluster, Redactor(options))
-    addProblems(of: facts, to: &file)
+    addProblems(of: diagnosis, to: &file)
     file.add(
       "known",
       "Findings and node problems that --known lists; they count as neither findings nor tasks.",
-      Double(whole.known.reduce(0) { $0 + $1.matches.count }))
+      Double(whole.facts.known.reduce(0) { $0 + $1.matches.count }))
     addInstances(of: facts, to: &file)
     addMembers(of: facts, to: &file)
     addSync(of: facts, since: end - recentSyncMs, to: &file)
@@ -34,7 +35,8 @@ package enum MetricsReport {
 
   private static func seconds(_ milliseconds: Int64) -> Double { Double(milliseconds) / 1_000 }
 
-  private static func addProblems(of facts: Facts, to file: inout MetricsFile) {
+  private static func addProblems(of diagnosis: Diagnosis, to file: inout MetricsFile) {
+    let facts = diagnosis.facts
     file.add(
       "findings", "Findings in the report, by rule, severity, nodes and whether they are over.",
       ["rule", "severity", "nodes", "healed"],
@@ -48,14 +50,14 @@ package enum MetricsReport {
       "Instances that a node now lists although it should not (stale), or lacks (missing).",
       ["node", "kind"],
       facts.nodes.flatMap { node in
-        WrongListing.Kind.allCases.map { kind -> Row in
+        Facts.WrongListing.Kind.allCases.map { kind -> Row in
           let count = facts.wrongListings.count {
             !$0.isOver && $0.isCertain && $0.kind == kind && $0.node == node.id
           }
           return ([node.id, InputText(kind.rawValue)], Double(count))
         }
       })
-    let tasks = facts.tasks.map { $0.severity(among: facts.findings) }
+    let tasks = diagnosis.tasks.map { $0.severity(among: facts.findings) }
     file.add("open", "Tasks: what is left to do or to check.", Double(tasks.count))
     file.add(
       "tasks", "Open tasks by severity.", ["severity"],

@@ -1,3 +1,5 @@
+import Primitives
+
 extension ReviewDocument {
   /// Creates the output of `verify` from the check of a report's cited lines.
   /// - Complexity: O(lines)

@@ -79,14 +79,14 @@ private struct FleetFormatter {
     page.filter = WordingPage.filterClusters.message
     let all = fleet.count(.leftToDo)
     let share: RichText = all > cards.count ? " (\(cards.count) / \(all))" : ""
-    page.wording = [
+    page.sections = [
       HTMLPage.Section(
         title: words(WordingFleet.leftToDo) + share, content: .cards(cards, .critical)),
       HTMLPage.Section(
         title: words(WordingPage.clusters), content: .blocks(rows.isEmpty ? [] : [.table(table)])),
     ]
-    page.wording.insert(contentsOf: HTMLPage.wording(sharedProblems()), at: 1)
-    page.wording += HTMLPage.wording(unread())
+    page.sections.insert(contentsOf: HTMLPage.sections(sharedProblems()), at: 1)
+    page.sections += HTMLPage.sections(unread())
   }
 
   private func sharedProblems() -> [DocumentBlock] {
@@ -155,7 +155,7 @@ private struct FleetFormatter {
     ShortAnswerBuilder(wording).time(task.since)
   }
 
-  private func describe(_ event: FleetSummary.SharedProblem) -> RichText {
+  private func describe(_ event: SharedProblems.Event) -> RichText {
     let kinds = event.kinds.map { kind in
       let name = WordingEvent(rawValue: kind.kind).map { words($0) } ?? .code(kind.kind)
       return event.kinds.count > 1 ? "\(name) (\(kind.count))" as RichText : name

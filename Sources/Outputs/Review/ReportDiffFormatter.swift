@@ -5,19 +5,20 @@ extension ReviewDocument {
   /// - Parameters:
   ///   - comparison: the differences between the reports.
   ///   - names: the display names of the reports.
-  ///   - newer: the new report, which supplies the time zone.
+  ///   - old: the old report, which has the texts of what is gone.
+  ///   - new: the new report, which also supplies the time zone.
   ///   - options: language, redaction, colours.
   /// - Complexity: O(findings)
   package init(
-    _ comparison: ReportComparison, of names: (old: InputText, new: InputText), _ newer: Facts,
+    _ comparison: ReportComparison, of names: (old: InputText, new: InputText), old: StoredReport, new: StoredReport,
     _ options: RenderOptions = RenderOptions()
   ) {
     var frame = Facts()
-    frame.nodes = newer.nodes
+    frame.nodes = new.facts.nodes
     // Cover both reports, so that dates are shown if they are from different days.
     frame.span = Facts.Interval(around: [comparison.old, comparison.new])
     let formatter = ReportDiffFormatter(
-      comparison: comparison, wording: Wording(Diagnosis(frame), options))
+      comparison: comparison, old: old, new: new, wording: Wording(Diagnosis(frame), options))
     let blocks = formatter.blocks(old: names.old, new: names.new)
     self.init(WordingReview.comparison, blocks, json: formatter.json(), options)
   }
@@ -26,6 +27,8 @@ extension ReviewDocument {
 /// Formats a comparison of two reports as document blocks and JSON.
 private struct ReportDiffFormatter {
   let comparison: ReportComparison
+  let old: StoredReport
+  let new: StoredReport
   let wording: Wording
   var words: Localizer { wording.words }
 
@@ -89,7 +92,7 @@ private struct ReportDiffFormatter {
     let kinds = wording.kinds(of: (alone.isEmpty ? items : alone).map(\.finding))
     let lines = kinds.map { first, count in
       let severity = RichText.toned(.strong(words(first.severity)), SemanticColor(first.severity))
-      let says = wording.localized(first.title) + wording.similarSuffix(count - 1)
+      let says = wording.localized(texts(of: first, change).title) + wording.similarSuffix(count - 1)
       let facts: [RichText] = [wording.interval(first.interval), .code(first.rule)]
       return "\(severity)\(words.colon)\(says) · \(facts.joined(separator: " · "))" as RichText
     }
@@ -97,6 +100,10 @@ private struct ReportDiffFormatter {
     let others = items.count - alone.count
     return alone.isEmpty || others == 0
       ? blocks : blocks + [.paragraph(words(WordingReview.follows(count: others)))]
+  }
+
+  private func texts(of finding: Facts.Finding, _ change: ReportComparison.Change) -> ProblemTexts {
+    (change == .gone ? old : new).texts(of: finding)
   }
 
   /// Encodes the comparison as `nacoscope.diff/1`.
@@ -116,8 +123,9 @@ private struct ReportDiffFormatter {
         json.head(of: item.finding)
         json.member("severityBefore", item.before?.severity)
         json.member("healedBefore", item.before?.healed)
-        json.member("title", item.finding.title)
-        json.member(advice: item.finding.advice)
+        let texts = texts(of: item.finding, item.change)
+        json.member("title", texts.title)
+        json.member(advice: texts.advice)
       }
     }
   }

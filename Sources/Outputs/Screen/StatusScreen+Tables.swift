@@ -51,7 +51,7 @@ extension StatusScreen {
     let rows = nodeNames(context).map { nodeRow($0, connections[$0], context, width: writer.width) }
     let titles: [WordingScreen] = [.node, .connection, .lastLine, .syncDelay, .copyTime]
     let members = Dictionary(firstOf: wording.facts.members.map { ($0.node, $0) })
-    let columns = MemberTable(sections).table == nil ? [] : MemberTable(sections).columns
+    let columns = MemberTable(wording).table == nil ? [] : MemberTable(wording).columns
     let ofMembers =
       [columns.map { words($0.title) }]
       + nodeNames(context).map { name in columns.map { members[name].flatMap($0.cell) ?? "–" } }
@@ -81,7 +81,7 @@ extension StatusScreen {
       lastLine = age.isEmpty ? shortTime(time) : age
       isSilent = context.now - time > Self.maxAgeMs
     }
-    let delay = delays[name] ?? SyncDelay.Current()
+    let delay = delays[name] ?? .unknown
     // The names of pods differ at their ends.
     let cells: [RichText] = [
       "\(words.text(name).clippedInside(to: width / 3))", text(connection),
@@ -143,7 +143,7 @@ extension StatusScreen {
       .map { nodes in
         let names =
           nodes.count > 2
-          ? words(WordingScreen.nodeCount(count: nodes.count)) : sections.list(nodes)
+          ? words(WordingScreen.nodeCount(count: nodes.count)) : wording.list(nodes)
         return document.state(of: row, on: nodes[0]) + words.colon + names
       }.joined(separator: " · ")
   }

@@ -115,7 +115,7 @@ package struct StatusScreen {
   }
 
   private func textWriter(width: Int) -> TextWriter {
-    TextWriter(hasColours: wording.options.colors, wraps: true, width: width)
+    TextWriter(wording.options, wrappingAt: width)
   }
 
   /// The first lines, and the lists with their heights.

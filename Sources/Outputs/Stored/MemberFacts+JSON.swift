@@ -1,3 +1,4 @@
+import JSON
 import Primitives
 
 // The optional key `facts` of a member in `nacoscope.registry/1`.

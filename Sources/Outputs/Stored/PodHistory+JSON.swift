@@ -5,7 +5,6 @@ import Primitives
 // The format `nacoscope.pods/1`.
 extension PodHistory {
   private static let schema = "nacoscope.pods/1"
-  private static let maxOutages = 1_000
   private static let maxBytes = 64 << 20
 
   /// The stored form; secrets in the consoles are always redacted.

@@ -1,5 +1,5 @@
 import JSON
-package import Primitives
+import Primitives
 
 /// The facts of a report with the sentences that were stored beside them, since too few facts remain to word it again.
 package struct StoredReport {

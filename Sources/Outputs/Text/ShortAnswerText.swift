@@ -14,8 +14,8 @@ package enum ShortAnswerText {
   private static let widestTime = 21
 
   /// Renders the short answer and its chart, ending with a newline.
-  package static func render(_ facts: Facts, _ options: RenderOptions = .init()) -> String {
-    let wording = Wording(facts, options)
+  package static func render(_ diagnosis: Diagnosis, _ options: RenderOptions = .init()) -> String {
+    let wording = Wording(diagnosis, options)
     let lead = AnswerLead(wording)
     let answer = answer(wording, lead: lead)
     let omitsTask =
@@ -33,8 +33,8 @@ package enum ShortAnswerText {
   }
 
   /// Renders only the verdict and the note on the exit status, without a newline.
-  package static func verdict(_ facts: Facts, _ options: RenderOptions) -> String {
-    let wording = Wording(facts, options)
+  package static func verdict(_ diagnosis: Diagnosis, _ options: RenderOptions) -> String {
+    let wording = Wording(diagnosis, options)
     let sentences = [ShortAnswer(wording).verdict.headline] + exitNote(wording)
     return TextWriter(options).line(sentences.joined(separator: wording.words.gap))
   }
@@ -53,7 +53,7 @@ package enum ShortAnswerText {
   private static func text(
     _ answer: ShortAnswer, _ wording: Wording, _ options: RenderOptions
   ) -> String {
-    let writer = TextWriter(hasColours: options.colors, wraps: true, width: options.width)
+    let writer = TextWriter(options, wrappingAt: options.width)
     let head = head(answer, wording, writer)
     func fitting(_ answer: ShortAnswer) -> DisplayLimits {
       if options.showsAll { return .unlimited }

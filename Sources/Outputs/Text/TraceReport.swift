@@ -21,16 +21,16 @@ package enum TraceReport {
   /// - Complexity: O(rows)
   package static func render(
     _ rows: [TraceRow], _ timelines: [Facts.Timeline] = [], of facts: Facts = Facts(),
-    answer: Facts? = nil, what: InputText, _ options: RenderOptions = RenderOptions()
+    answer: Diagnosis? = nil, what: InputText, _ options: RenderOptions = RenderOptions()
   ) -> String {
-    let words = Localizer(Redactor(options), isStandalone: facts.isStandalone)
+    let words = Localizer(Redactor(options), variants: facts.templateVariants)
     let writer = TextWriter(options)
     guard !rows.isEmpty else {
       return writer.line(words(WordingNote.traceEmpty(what: what))) + "\n"
     }
     // A consumer has no timeline of its own.
-    let isConsumer = answer?.askedConsumers.isEmpty == false
-    let timelines = isConsumer ? answer?.timelines ?? timelines : timelines
+    let isConsumer = answer?.facts.askedConsumers.isEmpty == false
+    let timelines = isConsumer ? answer?.facts.timelines ?? timelines : timelines
     let clock = NodeTimeFormatter(facts)
     let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? RichText())
     // The original timestamp and the log's name follow from the location.
@@ -136,7 +136,7 @@ package enum TraceReport {
     drawn.timelines = timelines
     // Skip grouping the parts that are not drawn.
     (drawn.evidence, drawn.findings, drawn.omittedCounts) = ([], [], [:])
-    let wording = Wording(drawn, options)
+    let wording = Wording(Diagnosis(drawn), options)
     return ChartBuilder(wording).chart(of: wording.facts.timelines)
   }
 

@@ -1,6 +1,5 @@
 package import Primitives
 
-extension Facts {
   /// One row of `nacoscope trace`: a log record or a derived fact about the traced subject.
   package struct TraceRow: Sendable {
     /// The time on the reference clock, in ms since the epoch; nil if the record has none, in which case it is shown
@@ -33,4 +32,3 @@ extension Facts {
       case trouble = "x"
     }
   }
-}

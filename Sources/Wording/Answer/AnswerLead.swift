@@ -1,6 +1,6 @@
 /// The summary that opens the short answer on a terminal.
-struct AnswerLead {
-  let incident: Incident
+package struct AnswerLead {
+  package let incident: Incident
   let summary: IncidentSummary
 
   /// The summary ends with its step unless the tasks that follow are that step.
@@ -11,7 +11,7 @@ struct AnswerLead {
   var selection: StatementSelection { summary.selection(withStep: hasStep) }
 
   /// Creates the lead for the main incident; nil if there is none, or if its entries are the better answer.
-  init?(_ wording: Wording) {
+  package init?(_ wording: Wording) {
     guard let incident = wording.incidents.first, Self.needsSummary(incident, in: wording.facts)
     else { return nil }
     self.incident = incident

@@ -1,14 +1,14 @@
 import Primitives
 
 /// An incident in one line of the short answer: its start, severity, cause and harm.
-struct IncidentLine {
-  let incident: Incident
+package struct IncidentLine {
+  package let incident: Incident
   /// Empty if the logs have no times.
-  let time: RichText
-  var severity: Severity { incident.severity }
-  let text: RichText
+  package let time: RichText
+  package var severity: Severity { incident.severity }
+  package let text: RichText
   /// The text below the line; usually empty.
-  private(set) var detail = RichText()
+  package private(set) var detail = RichText()
   /// Ids of the node problems, findings and operations that need no entry beside this line.
   private(set) var coveredIDs: [String] = []
 
@@ -18,7 +18,7 @@ struct IncidentLine {
   /// The lines of the `limit` main incidents, in time order; empty unless there are several.
   ///
   /// With `--all` every incident is listed, and has its summary unless that opens the answer.
-  static func list(_ wording: Wording, lead: AnswerLead?, limit: Int) -> [IncidentLine] {
+  package static func list(_ wording: Wording, lead: AnswerLead?, limit: Int) -> [IncidentLine] {
     guard wording.facts.input.isHistory, wording.incidents.count > 1 else { return [] }
     let showsAll = wording.options.showsAll
     let advisedCount = lead == nil && wording.tasks.isEmpty ? maxAdvised : 0

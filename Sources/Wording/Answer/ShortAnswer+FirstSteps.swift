@@ -4,7 +4,7 @@ extension ShortAnswer {
   private static let maxTaskWords = 60
 
   /// The answer with only the first steps of each task, and as much of its explanation as fits.
-  func withFirstSteps(_ words: Localizer) -> ShortAnswer {
+  package func withFirstSteps(_ words: Localizer) -> ShortAnswer {
     var short = self
     for (index, part) in parts.enumerated() where part.hasTasks {
       short.parts[index].entries = part.entries.map { entry in

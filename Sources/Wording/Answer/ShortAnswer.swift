@@ -1,17 +1,17 @@
 /// A brief summary of a report: what to do, what to check, what happened, and whether it is over.
-struct ShortAnswer {
+package struct ShortAnswer {
   /// A heading of the answer with its entries.
-  struct AnswerSection {
-    var title: WordingAnswer
-    var entries: [Entry]
+  package struct AnswerSection {
+    package var title: WordingAnswer
+    package var entries: [Entry]
 
-    var hasTasks: Bool { title == .leftToDo || title == .toCheck }
+    package var hasTasks: Bool { title == .leftToDo || title == .toCheck }
   }
 
   /// One task or past event in the answer, with its time if known.
-  struct Entry {
+  package struct Entry {
     /// The importance of an entry; the lowest is dropped first when space is short.
-    enum Importance: Comparable {
+    package enum Importance: Comparable {
       /// A successful operation.
       case ordinary
       /// Background that explains another entry.
@@ -23,36 +23,36 @@ struct ShortAnswer {
     }
 
     /// The start time in ms since the epoch, by which past events are sorted.
-    var at: Int64 = 0
-    var time: RichText?
+    package var at: Int64 = 0
+    package var time: RichText?
     /// The problem or event (`harm`), the `step` that continues its line, and further lines.
     var statements: [Statement]
     /// True for a task whose advice is omitted before any past event if the answer is too long.
-    var isMinor = false
-    var weight = Importance.fault
+    package var isMinor = false
+    package var weight = Importance.fault
     /// Breaks ties between entries of equal weight: the lowest rank is dropped first, then the last entry.
-    var rank: Int64 = 0
+    package var rank: Int64 = 0
     /// Shell commands that fix the problem, one per instance.
-    var commands: [String] = []
+    package var commands: [String] = []
     /// True if the entry reports a wrong listing, which `ShortAnswer.wrongListings` names when there is no room for it.
-    var isWrongListing = false
+    package var isWrongListing = false
     /// True for a kill or crash that Kubernetes reports, whose first line is shown even if the entry has no room.
-    var isPodFault = false
+    package var isPodFault = false
     /// True for a request that got an error, which the note on omitted entries mentions.
-    var isFailedRequest = false
+    package var isFailedRequest = false
     /// True if the advice names a broken part of Nacos or its bug, and must stay whole.
     var keepsAdvice = false
     /// True if `statements` has only the first steps of the advice.
-    var omitsSteps = false
+    package var omitsSteps = false
     /// Indices of the failed operations that the entry names, which need no entry of their own.
     var failedOperations: [Int] = []
     /// Ids of the log lines that support the entry.
-    var evidence: [String] = []
+    package var evidence: [String] = []
   }
 
   /// The answer's headline, which says whether the user has to act.
-  struct Verdict {
-    enum State: String {
+  package struct Verdict {
+    package enum State: String {
       case toDo = "to-do"
       case toCheck = "to-check"
       /// Something happened, and no task is left.
@@ -62,11 +62,11 @@ struct ShortAnswer {
       case unknown
     }
 
-    var state: State
+    package var state: State
     /// One sentence, such as "2 things left to do".
-    var headline: RichText
+    package var headline: RichText
 
-    var tone: SemanticColor {
+    package var tone: SemanticColor {
       switch state {
       case .toDo: .critical
       case .toCheck, .unknown: .warning
@@ -75,30 +75,30 @@ struct ShortAnswer {
     }
   }
 
-  let verdict: Verdict
+  package let verdict: Verdict
   /// The second sentence of the first line: whether there was an incident, and whether it is over.
-  let incidents: RichText
+  package let incidents: RichText
   /// A summary of the analysed logs: nodes, version and time range.
-  let header: RichText
+  package let header: RichText
   /// Caveats about the input, such as missing logs and active filters.
-  let scope: [RichText]
+  package let scope: [RichText]
   /// The summary of the main incident; empty unless the answer has a lead.
-  let summary: RichText
+  package let summary: RichText
   /// The non-empty parts of the answer, the most important first.
-  var parts: [AnswerSection]
+  package var parts: [AnswerSection]
   /// The list of incidents, in time order.
-  let incidentLines: [IncidentLine]
+  package let incidentLines: [IncidentLine]
   /// The wrong listings of the main incident, for outputs that omit an entry about one.
-  let wrongListings: RichText
+  package let wrongListings: RichText
   /// The closing sentence, which says whether the problems have ended.
-  var closing: RichText
+  package var closing: RichText
   /// Notes on input that the verdict does not cover, shown as the last lines.
-  let caveats: [RichText]
+  package let caveats: [RichText]
 
   /// Builds the short answer for a report.
   ///
   /// `parts` omits the events that the lead and the incident lines describe; without those, it has every task and event.
-  init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
+  package init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
     let contents = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
     self.incidentLines = incidentLines
     header = contents.header()
@@ -126,19 +126,19 @@ struct ShortAnswer {
 
 extension ShortAnswer.Entry {
   /// The first line without its step; nil if the summary has described the problem.
-  var gist: RichText? { texts(.harm).first }
-  var advice: RichText { texts(.step).first ?? RichText() }
+  package var gist: RichText? { texts(.harm).first }
+  package var advice: RichText { texts(.step).first ?? RichText() }
 
-  func texts(_ role: Statement.Role) -> [RichText] {
+  package func texts(_ role: Statement.Role) -> [RichText] {
     statements.filter { $0.role == role }.map(\.text)
   }
 
-  func lines(_ words: Localizer) -> [RichText] {
+  package func lines(_ words: Localizer) -> [RichText] {
     [statements.filter { $0.role <= .step }.map(\.text).joined(separator: words.gap)]
       + statements.filter { $0.role > .step && $0.role != .proof }.map(\.text)
   }
 
-  func paragraph(_ words: Localizer) -> RichText { lines(words).joined(separator: words.gap) }
+  package func paragraph(_ words: Localizer) -> RichText { lines(words).joined(separator: words.gap) }
 
   /// The entry with its time and the lines that prove it.
   func listItem(_ wording: Wording) -> RichText {

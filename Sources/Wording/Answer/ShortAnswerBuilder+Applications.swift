@@ -22,7 +22,7 @@ extension ShortAnswerBuilder {
     let sentences = parts.filter { !$0.0.isEmpty }.map { names, says in
       let isAll = names.count == facts.nodes.count && names.count > 1 && failed.isEmpty
       return words(
-        says(isAll ? WordingAnswer.everyApplication : sections.abbreviatedList(names, 2)))
+        says(isAll ? WordingAnswer.everyApplication : wording.abbreviatedList(names, 2)))
     }
     return sentences.isEmpty ? [] : [sentences.joined(separator: words.gap)]
   }
@@ -33,7 +33,7 @@ extension ShortAnswerBuilder {
   /// A hint at a common cause if applications lost several remote hosts or services within `maxGapMs`; otherwise empty.
   func commonCause() -> [RichText] {
     guard facts.input == .history(.applications) else { return [] }
-    let lost = sections.tasks.map { $0.asFinding(among: facts.findings) }.filter {
+    let lost = wording.tasks.map { $0.asFinding(among: facts.findings) }.filter {
       $0.lost != nil && !$0.isOld
     }
     let isShared = lost.contains { one in
@@ -66,14 +66,14 @@ extension ShortAnswerBuilder {
     let all = interval(of: alike)
     let isAboutNacos = alike[0].isAboutNacos
     let isSevere = isAboutNacos || alike.contains { $0.severity == .critical }
-    let isTask = sections.tasks.contains { $0.kind == .finding(kind: alike[0].kind) }
+    let isTask = wording.tasks.contains { $0.kind == .findings(like: alike[0]) }
     // Without a later start, only silence suggests that the error has ended.
     let advice = isRecent(all) && facts.lastStarts.isEmpty && !isTask ? alike[0].advice : []
     return Entry(
       at: all.from ?? 0, time: clock.span(all),
       statements: [
         Statement(
-          .harm, title(of: alike, then: SimilarFindingsWording(sections).pauses(in: errors)))
+          .harm, title(of: alike, then: SimilarFindingsWording(wording).pauses(in: errors)))
       ]
         + first(.action, of: advice),
       weight: isSevere && isRecent(all) ? .outage : isSevere || isRecent(all) ? .fault : .context,

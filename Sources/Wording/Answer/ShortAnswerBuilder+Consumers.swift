@@ -12,7 +12,7 @@ extension ShortAnswerBuilder {
   private func keptInstances() -> [KeptInstance] {
     guard let word = facts.askedName else { return [] }
     let asked = facts.askedConsumers
-    let end = sections.lastMoment
+    let end = wording.lastMoment
     let all = facts.timelines.flatMap { timeline in
       let withdrawn = timeline.withdrawnPeriods
       let isNamed = timeline.subject.names.contains(word)
@@ -29,14 +29,14 @@ extension ShortAnswerBuilder {
   func staleListVerdict() -> ShortAnswer.Verdict? {
     guard let kept = keptInstances().first, kept.period.to == nil else { return nil }
     let says = WordingConsumer.staleList(
-      consumer: kept.consumer.name, instance: sections.subject(kept.timeline.subject))
+      consumer: kept.consumer.name, instance: wording.subject(kept.timeline.subject))
     return .init(state: .unknown, headline: words(says))
   }
 
   /// The answer about a consumer, placed above the summary and the tasks, which could otherwise use up the screen.
   func leadingConsumerLines() -> [RichText] {
     guard let word = facts.askedName, !facts.consumers(named: word).isEmpty,
-      !sections.tasks.isEmpty || lead != nil
+      !wording.tasks.isEmpty || lead != nil
     else { return [] }
     return keptInstances().first.map { entry($0).lines(words) } ?? []
   }
@@ -62,7 +62,7 @@ extension ShortAnswerBuilder {
 
   private func entry(_ kept: KeptInstance) -> Entry {
     let period = kept.period
-    let (name, instance) = (kept.consumer.name, sections.subject(kept.timeline.subject))
+    let (name, instance) = (kept.consumer.name, wording.subject(kept.timeline.subject))
     let message: WordingConsumer =
       switch (period.node, period.to.map(clock.second)) {
       case (nil, nil): .stillLists(consumer: name, instance: instance)
@@ -80,13 +80,13 @@ extension ShortAnswerBuilder {
     }
     var clauses = [words(message)]
     if let last = earlier.map(\.1).max() {
-      let names = sections.abbreviatedList(earlier.map(\.0).sorted(), Self.maxNames)
+      let names = wording.abbreviatedList(earlier.map(\.0).sorted(), Self.maxNames)
       clauses.append(
         words(WordingConsumer.othersDropped(names: names, time: clock.second(last))))
     }
     let interval = Facts.Interval(from: period.from, to: period.to)
     return Entry(
-      at: period.from, time: sections.period(interval, isOver: period.to != nil),
+      at: period.from, time: wording.period(interval, isOver: period.to != nil),
       statements: [Statement(.harm, clauses.joined(separator: words.semicolon) + words.stop)],
       weight: .context,
       evidence: kept.consumer.drops.first { $0.from == period.to }?.evidence ?? [])
@@ -105,7 +105,7 @@ extension ShortAnswerBuilder {
     let last = drops.max { $0.at < $1.at }
     if let last {
       text +=
-        words.gap + words(WordingConsumer.lastDrop(instance: sections.subject(last.subject)))
+        words.gap + words(WordingConsumer.lastDrop(instance: wording.subject(last.subject)))
     }
     return Entry(
       at: last?.at ?? 0, time: time(last?.at), statements: [Statement(.harm, text)],

@@ -25,10 +25,10 @@ extension ShortAnswerBuilder {
     }
     guard let main = alike.max(by: { size($0) < size($1) }) else { return nil }
     let calls = alike.compactMap(\.calls)
-    let title = sections.asSentence(wording.localized(FailedCallsWording.title(of: calls)))
+    let title = wording.asSentence(wording.localized(FailedCallsWording.title(of: calls)))
     let history = [
       wording.localized(main.text),
-      SimilarFindingsWording(sections).otherInstances(in: calls, than: main),
+      SimilarFindingsWording(wording).otherInstances(in: calls, than: main),
     ]
     // The summary opens with the total of its incident.
     let isCounted =

@@ -21,7 +21,7 @@ extension ShortAnswerBuilder {
 
   /// Separates what belongs to different incidents, whose periods one line must not join.
   func byIncident<Part: Identifiable<String>>(_ parts: [Part]) -> [[Part]] {
-    parts.grouped { sections.numbers[id: $0.id] }
+    parts.grouped { wording.numbers[id: $0.id] }
   }
 
   /// The answer entries for past or ongoing node problems.
@@ -33,33 +33,33 @@ extension ShortAnswerBuilder {
       // Ongoing problems all report the same missing instances.
       let blocking = group.all.filter { !$0.missingInstances.isEmpty }.prefix(1)
       var effects = selection.selecting(
-        blocking.flatMap { StatementBuilder(sections).missingInstances(.impact, during: $0) })
+        blocking.flatMap { StatementBuilder(wording).missingInstances(.impact, during: $0) })
       let caused = consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames)
       effects += caused.map {
-        Statement(.impact, title(of: $0, then: DropWording(sections).recovery(from: $0)))
+        Statement(.impact, title(of: $0, then: DropWording(wording).recovery(from: $0)))
       }
       // The operator of a single server already knows about its restarts.
       let isRoutine =
         facts.nodes.count == 1 && group.first.kind == .down && effects.isEmpty
         && group.first.pod == nil
       let problem = task(
-        sections.asSentence(describe(group)),
-        areOver ? [] : ProblemGroupWording(sections).advice(group))
+        wording.asSentence(describe(group)),
+        areOver ? [] : ProblemGroupWording(wording).advice(group))
       return Entry(
         at: group.first.interval.from ?? 0,
-        time: sections.period(group.all.faultInterval, isOver: areOver),
+        time: wording.period(group.all.faultInterval, isOver: areOver),
         statements: problem + effects, weight: !areOver ? .fault : isRoutine ? .context : .outage,
         commands: group.all.compactMap(\.command).map(words.text),
         isPodFault: group.first.pod != nil && group.first.minSeverity >= .warning,
         keepsAdvice: !areOver
-          && sections.consequences(of: group.first).contains(where: \.isMalfunction),
+          && wording.consequences(of: group.first).contains(where: \.isMalfunction),
         failedOperations: caused.flatMap(failedOperation), evidence: group.first.evidence)
     }
   }
 
   /// The effects of node problems on instances that no other part of the answer describes.
   private func consequences(of problems: [Facts.NodeProblem]) -> [Facts.Finding] {
-    selection.remaining(problems.flatMap { sections.consequences(of: $0) }).borrowed.filter {
+    selection.remaining(problems.flatMap { wording.consequences(of: $0) }).borrowed.filter {
       $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
         && !$0.matches(.wrongListing)
     }
@@ -77,7 +77,7 @@ extension ShortAnswerBuilder {
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
         statements: [
-          Statement(.harm, title(of: alike, then: DropWording(sections).recovery(from: alike)))
+          Statement(.harm, title(of: alike, then: DropWording(wording).recovery(from: alike)))
         ],
         isFailedRequest: alike[0].matches(.operationFailed),
         failedOperations: failedOperation(alike),
@@ -88,23 +88,23 @@ extension ShortAnswerBuilder {
   /// The index of the operation whose failure the title of these findings states, if there is one.
   private func failedOperation(_ alike: [Facts.Finding]) -> [Int] {
     alike.prefix(1).filter { $0.matches(.operationFailed) }.compactMap {
-      sections.index.operation(of: $0)
+      wording.index.operation(of: $0)
     }
   }
 
   /// The title of a group of node problems, with the nodes or times if there are several.
   private func describe(_ group: NodeProblemGroup) -> RichText {
-    let title = ProblemGroupWording(sections).title(group)
+    let title = ProblemGroupWording(wording).title(group)
     if group.isFolded {
       return group.names.count == 1
-        ? title : title + words.colon + ProblemGroupWording(sections).abbreviatedNames(of: group)
+        ? title : title + words.colon + ProblemGroupWording(wording).abbreviatedNames(of: group)
     }
     guard group.all.count > 1 else { return title }
     // Restarts of a single node are not a rolling restart.
     let isRow = group.first.isRestart && group.names.count > 1
     let times = group.all.map { one in
-      let time = sections.period(one.interval, isOver: one.isOver)
-      return isRow ? "\(sections.list(one.nodes)) \(time)" : time
+      let time = wording.period(one.interval, isOver: one.isOver)
+      return isRow ? "\(wording.list(one.nodes)) \(time)" : time
     }
     return (isRow ? words(WordingAnswer.restarts) : title) + words.colon
       + times.joined(separator: words.comma)
@@ -113,18 +113,18 @@ extension ShortAnswerBuilder {
   /// True if the finding only reports a lag that the answer's sentence about its operation already describes.
   private func repeatsLag(_ finding: Facts.Finding) -> Bool {
     [Rule.syncDelay, .syncMissing, .splitView].contains(finding.knownRule)
-      && sections.index.operation(of: finding).map { facts.operations[$0].hasLag } == true
+      && wording.index.operation(of: finding).map { facts.operations[$0].hasLag } == true
   }
 
   /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
-    let symptoms = sections.assessment.disconnectionSymptoms(among: standaloneFindings)
+    let symptoms = wording.facts.disconnectionSymptoms(among: standaloneFindings)
     let over = remainingFindings.borrowed.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
         && !symptoms.contains($0.id)
     }
-    let taskKinds = Set(sections.tasks.map(\.kind))
+    let taskKinds = Set(wording.tasks.map(\.kind))
     let entries = over.grouped(by: \.kind).flatMap(byIncident).map { alike in
       let first = alike[0]
       // Node and application faults get a duration and advice for the next time.
@@ -135,11 +135,11 @@ extension ShortAnswerBuilder {
         let all = interval(of: alike)
         let isKnown =
           hasAdviceLine && isResolvedByRestart(alike)
-          || taskKinds.contains(.finding(kind: first.kind))
+          || taskKinds.contains(.findings(like: first))
         let advice = isRecent(all) && !isKnown ? first.advice : []
         let said = title(
           of: alike,
-          then: hasAdviceLine ? SimilarFindingsWording(sections).pauses(in: alike) : RichText())
+          then: hasAdviceLine ? SimilarFindingsWording(wording).pauses(in: alike) : RichText())
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all),
           statements: [Statement(.harm, said)]
@@ -149,9 +149,9 @@ extension ShortAnswerBuilder {
       }
       var lines = [Statement(.harm, title(of: alike, then: outcome(alike)))]
       var at = first.interval.from
-      if let place = sections.index.operation(of: first), operations.insert(place).inserted,
+      if let place = wording.index.operation(of: first), operations.insert(place).inserted,
         !first.matches(.operationFailed),
-        let says = OperationWording(sections).sentence(facts.operations[place])
+        let says = OperationWording(wording).sentence(facts.operations[place])
       {
         lines = [Statement(.harm, says), Statement(.impact, lines[0].text)]
         at = facts.operations[place].began ?? at
@@ -176,8 +176,8 @@ extension ShortAnswerBuilder {
       since($0) > since($1)
     }
     guard let last = all.first, let first = all.last else { return nil }
-    let names = all.compactMap { sections.name($0.subject) }
-    let some = sections.abbreviatedList(
+    let names = all.compactMap { wording.name($0.subject) }
+    let some = wording.abbreviatedList(
       names, 2 * ShortAnswerBuilder.maxNames, separator: words.listComma)
     return Entry(
       at: since(first), time: span(Facts.Interval(from: since(first), to: since(last))),
@@ -192,7 +192,7 @@ extension ShortAnswerBuilder {
   private func outcome(_ alike: [Facts.Finding]) -> RichText {
     alike.contains { $0.isEmptyService && $0.healed != true }
       ? words(WordingAnswer.mayBeBack(count: alike.count))
-      : DropWording(sections).recovery(from: alike)
+      : DropWording(wording).recovery(from: alike)
   }
 
   /// The interval that covers all the findings.
@@ -253,7 +253,7 @@ extension ShortAnswerBuilder {
       isAsked && $0.severity == .info && !$0.isAboutLogs && !$0.isEmptyService
     }
     // Do not drop these entries if they are the whole answer.
-    let weight: Entry.Importance = isAsked && isQuiet && sections.tasks.isEmpty ? .fault : .ordinary
+    let weight: Entry.Importance = isAsked && isQuiet && wording.tasks.isEmpty ? .fault : .ordinary
     // Users notice frequent errors in the log, and unhealthy instances in the console.
     func isPlain(_ one: Facts.Finding) -> Bool {
       !isAsked && (one.isFrequent || one.matches(.healthCheckFailing))
@@ -267,7 +267,7 @@ extension ShortAnswerBuilder {
       let advice = isAsked || isWeighty && first.isOngoing ? first.advice : []
       let says = title(
         of: alike, then: outcome(alike),
-        isSeen ? SimilarFindingsWording(sections).pauses(in: alike) : "")
+        isSeen ? SimilarFindingsWording(wording).pauses(in: alike) : "")
       return Entry(
         at: first.interval.from ?? 0,
         time: isSeen && first.isOngoing ? since(first.interval.from) : time(of: alike),
@@ -327,7 +327,7 @@ extension ShortAnswerBuilder {
   }
 
   func entry(_ operation: Facts.Operation, _ weight: Entry.Importance) -> Entry? {
-    guard let says = OperationWording(sections).sentence(operation) else { return nil }
+    guard let says = OperationWording(wording).sentence(operation) else { return nil }
     let at = operation.began
     return Entry(
       at: at ?? 0, time: time(at), statements: [Statement(.harm, says)], weight: weight,

@@ -16,10 +16,10 @@ extension ShortAnswerBuilder {
     guard let name = facts.askedName else { return [] }
     let own = askedTimelines
     let isService = own.contains { $0.subject.serviceOnly.names.contains(name) }
-    let ranked = own.sorted(on: { sections.rows(of: $0.subject).longestMs }, by: >)
+    let ranked = own.sorted(on: { wording.rows(of: $0.subject).longestMs }, by: >)
     let wanted =
       isService && own.count > Self.maxNames
-      ? ranked.filter { !sections.rows(of: $0.subject).isEmpty } : ranked
+      ? ranked.filter { !wording.rows(of: $0.subject).isEmpty } : ranked
     let shown = wanted.prefix(wording.options.showsAll ? .max : Self.maxNames)
     var lines = isService ? own.grouped(by: \.subject.serviceOnly).flatMap(overview) : []
     lines += shown.flatMap { [events(of: $0)] + wrongListings(of: $0) + [unknownNodes(of: $0)] }
@@ -34,8 +34,8 @@ extension ShortAnswerBuilder {
   private func deadHosts() -> [RichText] {
     let all = facts.findings.filter { $0.matches(.deadConnection) }.flatMap(\.instances)
     return all.filter { $0.subject.service == nil && $0.subject.ip == facts.askedName }.map {
-      let period = sections.period($0.period, isOver: $0.period.to != nil)
-      return words(WordingHarm.deadHost(host: sections.subject($0.subject), period: period))
+      let period = wording.period($0.period, isOver: $0.period.to != nil)
+      return words(WordingHarm.deadHost(host: wording.subject($0.subject), period: period))
     }
   }
 
@@ -51,21 +51,21 @@ extension ShortAnswerBuilder {
       ? words(WordingHarm.noEvents)
       : ((shown.count < timeline.events.count ? ["…"] : []) + clauses).joined(
         separator: words.comma)
-    return sections.subject(timeline.subject.short) + words.colon + text + words.stop
+    return wording.subject(timeline.subject.short) + words.colon + text + words.stop
   }
 
   private func wrongListings(of timeline: Facts.Timeline) -> [RichText] {
-    let groups = sections.rows(of: timeline.subject).grouped {
+    let groups = wording.rows(of: timeline.subject).grouped {
       "\($0.kind) \($0.mechanism) \($0.isOver) \($0.isCutShort)"
     }
     .flatMap { simultaneous($0) { Facts.Interval(from: $0.from, to: $0.to) } }.sorted(
       on: { $0[0].from }, by: <)
     let shown = groups.suffix(wording.options.showsAll ? .max : Self.maxEvents)
     let lines = shown.map { rows -> RichText in
-      let (first, nodes) = (rows[0], sections.enumeration(rows.map(\.node)))
-      let period = sections.period(rows.interval, isOver: first.isOver)
+      let (first, nodes) = (rows[0], wording.enumeration(rows.map(\.node)))
+      let period = wording.period(rows.interval, isOver: first.isOver)
       let (time, why) = (
-        sections.lasting(rows.byNode.map(\.milliseconds)), WordingMechanism(first.mechanism)
+        wording.lasting(rows.byNode.map(\.milliseconds)), WordingMechanism(first.mechanism)
       )
       let says: WordingHarm =
         first.kind == .stale
@@ -82,14 +82,14 @@ extension ShortAnswerBuilder {
   private func unknownNodes(of timeline: Facts.Timeline) -> RichText {
     let nodes = timeline.nodesNotShown
     return nodes.isEmpty
-      ? RichText() : words(WordingHarm.notShown(nodes: sections.enumeration(nodes)))
+      ? RichText() : words(WordingHarm.notShown(nodes: wording.enumeration(nodes)))
   }
 
   /// How many of a service's instances were listed wrongly, and when nodes listed none of them.
   private func overview(of timelines: [Facts.Timeline]) -> [RichText] {
     let service = timelines[0].subject.serviceOnly
     let rows = facts.wrongListings.filter { $0.isCertain && $0.subject.serviceOnly == service }
-    let name = sections.subject(service)
+    let name = wording.subject(service)
     var empty = Harm(rows).emptiness.rows.map { (node: $0.node, period: $0.period) }
     // A service is also empty, without any wrong listing, when all its providers have stopped.
     for finding in facts.findings
@@ -105,10 +105,10 @@ extension ShortAnswerBuilder {
     let lines = simultaneous(empty, \.period).sorted(on: { $0[0].period.from ?? 0 }, by: <).map {
       alike in
       let period =
-        sections.period(
+        wording.period(
           Facts.Interval(around: alike.map(\.period)), isOver: alike[0].period.to != nil)
       return words(
-        WordingHarm.empty(nodes: sections.enumeration(alike.map(\.node)), period: period))
+        WordingHarm.empty(nodes: wording.enumeration(alike.map(\.node)), period: period))
     }
     return [
       words(WordingHarm.service(count: timelines.count, name: name, wrong: rows.byInstance.count))
@@ -132,7 +132,7 @@ extension ShortAnswerBuilder {
 }
 
 extension WordingMechanism {
-  init(_ mechanism: WrongListing.Mechanism) {
+  init(_ mechanism: Facts.WrongListing.Mechanism) {
     self =
       switch mechanism {
       case .oldConnection: .oldConnection

@@ -9,9 +9,9 @@ extension ShortAnswerBuilder {
   /// One entry for each stale instance or, if there are many, for those of each incident; and one for its missing instances.
   func wrongListingEntries() -> [Entry] {
     let operations = lags.map { facts.operations[$0] }
-    let isFew = sections.incidents.reduce(0) { $0 + staleInstances(of: $1).count } <= Self.maxNames
+    let isFew = wording.incidents.reduce(0) { $0 + staleInstances(of: $1).count } <= Self.maxNames
     var entries: [Entry] = []
-    for incident in sections.incidents {
+    for incident in wording.incidents {
       let stale = staleInstances(of: incident)
       if !isFew, stale.count > 1 {
         if wording.options.showsAll || !stale.allSatisfy(isDescribed) {
@@ -25,11 +25,11 @@ extension ShortAnswerBuilder {
       }
       let missing = incident.harm.of(.missing)
       if !missing.instances.allSatisfy(isDescribed) {
-        entries.append(entry(HarmWording(sections).sentence(on: missing), missing.rows))
+        entries.append(entry(HarmWording(wording).sentence(on: missing), missing.rows))
       }
     }
     let others = selection.remaining(operations).filter {
-      sections.wrongListings(after: $0).isEmpty
+      wording.wrongListings(after: $0).isEmpty
     }
     // They name their cause, so they can stand in for the entry of that node problem.
     return entries.map {
@@ -41,20 +41,20 @@ extension ShortAnswerBuilder {
 
   /// The wrong listings of the main incident that neither its summary nor a task describes, in a sentence for each kind.
   func wrongListings() -> RichText {
-    guard let main = sections.incidents.first else { return RichText() }
+    guard let main = wording.incidents.first else { return RichText() }
     let open = Set(facts.unresolvedIssues.compactMap(\.operation))
     let stale = staleInstances(of: main).filter {
       !isDescribed($0) && open.isDisjoint(with: $0[0].operations)
     }
     // Harm that is over must not push the command of a task off the screen.
-    let hasCommand = sections.tasks.contains { $0.command != nil }
+    let hasCommand = wording.tasks.contains { $0.command != nil }
     let missing = main.wrongListings.borrowed.filter {
       $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
     }
     let first =
       stale.isEmpty
       ? RichText() : entry(ofStale: stale).paragraph(words)
-    return [first, HarmWording(sections).sentence(on: Harm(missing))].joined(separator: words.gap)
+    return [first, HarmWording(wording).sentence(on: Harm(missing))].joined(separator: words.gap)
   }
 
   /// A request that failed or was undone has the entry of its finding instead.
@@ -77,7 +77,7 @@ extension ShortAnswerBuilder {
     let services = instances.grouped { $0[0].subject.serviceOnly }.enumerated().map {
       order, alike in
       let subject = alike[0][0].subject
-      let name = sections.subject(instances.count == 1 ? subject.short : subject.serviceOnly)
+      let name = wording.subject(instances.count == 1 ? subject.short : subject.serviceOnly)
       guard order < Self.maxTimedServices else { return name }
       let time = RoundedDuration(alike[0].longestMs, wholeSeconds: true)
       return words(
@@ -87,15 +87,15 @@ extension ShortAnswerBuilder {
     let rows = instances.flatMap(\.self)
     let says = WordingAnswer.keptMany(
       count: instances.count,
-      listings: sections.abbreviatedList(services, Self.maxServices, separator: words.listComma),
-      nodes: sections.enumeration(rows.map(\.node)))
+      listings: wording.abbreviatedList(services, Self.maxServices, separator: words.listComma),
+      nodes: wording.enumeration(rows.map(\.node)))
     return entry(words(says), rows)
   }
 
   private func entry(_ says: RichText, _ rows: [Facts.WrongListing]) -> Entry {
     Entry(
       at: rows.interval.from ?? 0,
-      time: sections.period(rows.interval, isOver: rows.allSatisfy(\.isOver)),
+      time: wording.period(rows.interval, isOver: rows.allSatisfy(\.isOver)),
       statements: [Statement(.harm, says)], weight: .outage, evidence: rows[0].evidence)
   }
 }

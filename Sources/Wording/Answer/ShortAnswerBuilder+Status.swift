@@ -18,13 +18,13 @@ extension ShortAnswerBuilder {
     let isEverywhere = groups.count == 1 && row.nodes.count > 1 && status.membersWithoutLogs.isEmpty
     let clauses = groups.map { group -> RichText in
       let state = group[0].value.state
-      let nodes = isEverywhere ? words(WordingTask.allNodes) : sections.list(group.map(\.key))
+      let nodes = isEverywhere ? words(WordingTask.allNodes) : wording.list(group.map(\.key))
       guard let time = time(group.compactMap(\.value.since).max()) else {
         return words(WordingStatusTable.stateOn(nodes: nodes, state: state))
       }
       return words(WordingStatusTable.stateOnSince(nodes: nodes, state: state, time: time))
     }
-    return sections.subject(row.subject.short) + words.colon
+    return wording.subject(row.subject.short) + words.colon
       + clauses.joined(separator: words.semicolon) + words.stop
   }
 }

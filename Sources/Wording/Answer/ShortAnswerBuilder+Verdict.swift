@@ -35,12 +35,12 @@ extension ShortAnswerBuilder {
       return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
     }
     if let stale = staleListVerdict() { return stale }
-    let quiet = QuietVerdict(sections).verdict
+    let quiet = QuietVerdict(wording).verdict
     let unseen = askedTimelines.flatMap(\.nodesNotShown)
     if !unseen.isEmpty, quiet.state != .unknown {
       return .init(
         state: .unknown,
-        headline: words(WordingVerdict.notShown(nodes: sections.enumeration(unseen))))
+        headline: words(WordingVerdict.notShown(nodes: wording.enumeration(unseen))))
     }
     if isQuiet || showsMoreThanHarmlessErrors { return quiet }
     // An all-clear requires logs that were fully read and understood.
@@ -54,9 +54,9 @@ extension ShortAnswerBuilder {
   /// A sentence on how many incidents there were and whether they are over; empty if the input cannot show that.
   func incidentCount(after verdict: ShortAnswer.Verdict) -> RichText {
     guard facts.input.isHistory else { return RichText() }
-    let all = sections.incidents
+    let all = wording.incidents
     guard !all.isEmpty else {
-      let isComplete = verdict.state != .well && QuietVerdict(sections).verdict.state == .well
+      let isComplete = verdict.state != .well && QuietVerdict(wording).verdict.state == .well
       return isComplete ? words(WordingVerdict.noIncident) : RichText()
     }
     let open = all.filter { !$0.isOver }
@@ -117,7 +117,7 @@ extension ShortAnswerBuilder {
         problems.allSatisfy({ $0.isStatedByLog && $0.healed == true }),
         let over = areOver(listed)
       {
-        return isEndKnown && !sections.incidents.isEmpty ? RichText() : over
+        return isEndKnown && !wording.incidents.isEmpty ? RichText() : over
       }
       let areNodesWell =
         facts.includesNodeProblems && facts.input.isHistory && facts.input.logs != .requests
@@ -149,11 +149,11 @@ extension ShortAnswerBuilder {
         !selection.has(.step(for: one.first.id)) && isRecent(one.interval)
           && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
       }
-      .compactMap { ProblemGroupWording(sections).advice($0).first }
+      .compactMap { ProblemGroupWording(wording).advice($0).first }
     let step = advised.first.map {
       words(WordingVerdict.againstRepeat(step: wording.words.clause($0)))
     }
-    return [says, step.map(sections.asSentence) ?? RichText()].joined(separator: words.gap)
+    return [says, step.map(wording.asSentence) ?? RichText()].joined(separator: words.gap)
   }
 
   /// True for a minor error of an application that is no sign of a node's failure, such as an empty list.
@@ -161,7 +161,7 @@ extension ShortAnswerBuilder {
   /// Beside an incident it may be a symptom, so the answer then makes no claim about the nodes.
   private func isApplicationNotice(_ one: Facts.Finding) -> Bool {
     facts.input.logs != .applications && one.severity == .notice && one.lost == nil
-      && !one.isUnsettledError && sections.incidents.isEmpty
+      && !one.isUnsettledError && wording.incidents.isEmpty
       && !one.nodes.affected.isEmpty && one.nodes.affected.allSatisfy(facts.applications.contains)
   }
 

@@ -1,8 +1,8 @@
 import Primitives
 
 /// Chooses what the short answer says.
-struct ShortAnswerBuilder {
-  typealias Entry = ShortAnswer.Entry
+package struct ShortAnswerBuilder {
+  package typealias Entry = ShortAnswer.Entry
 
   let wording: Wording
   let lead: AnswerLead?
@@ -20,7 +20,7 @@ struct ShortAnswerBuilder {
 
   static let maxNames = Wording.maxNames
 
-  init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
+  package init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
     self.wording = wording
     self.lead = lead
     facts = wording.facts
@@ -30,7 +30,7 @@ struct ShortAnswerBuilder {
     let advised = incidentLines.filter { $0.incident.isOver && !$0.detail.isEmpty }
     selection.insert(advised.flatMap(\.coveredIDs).map { .step(for: $0) })
     self.selection = selection
-    standaloneFindings = wording.assessment.standaloneFindings
+    standaloneFindings = wording.facts.standaloneFindings
     remainingFindings = selection.remaining(standaloneFindings).filter {
       !$0.matches(.wrongListing)
     }
@@ -150,7 +150,7 @@ struct ShortAnswerBuilder {
   }
 
   /// Converts tasks to entries, merging similar ones.
-  func entries(_ tasks: [Diagnosis.Task]) -> [Entry] {
+  package func entries(_ tasks: [Diagnosis.Task]) -> [Entry] {
     tasks.grouped(by: \.group).flatMap { group in
       let all = entries(byKind: group)
       return group[0].group == .nodeProblem || all.count < 2
@@ -172,7 +172,7 @@ struct ShortAnswerBuilder {
       entry.commands = []
       return entry
     }
-    if case .operation = group {
+    if group.isOfClicks {
       gists = gists.prefix(1) + [words(WordingAnswer.moreClicks(count: all.count - 1))]
     }
     entry.statements =
@@ -241,7 +241,7 @@ struct ShortAnswerBuilder {
       time: since(first.interval.from),
       statements: task(problem, of: first.id, first.advice) + why(first) + proof(of: first),
       isMinor: isAside || facts.input == .history(.applications) && first.isOld,
-      commands: alike.compactMap(\.command).map(words.text), keepsAdvice: first.isMalfunction,
+      commands: alike.compactMap(\.request?.command).map(words.text), keepsAdvice: first.isMalfunction,
       evidence: first.evidence)
   }
 
@@ -275,7 +275,7 @@ struct ShortAnswerBuilder {
   }
 
   /// The formatted time, or nil if it is unknown.
-  func time(_ at: Int64?) -> RichText? {
+  package func time(_ at: Int64?) -> RichText? {
     at.flatMap { clock.isKnown($0) ? clock.second($0) : nil }
   }
 

@@ -1,9 +1,9 @@
 /// The reference material after the incidents: findings, operations, sync times and an account of the input.
-struct Appendix {
+package struct Appendix {
   /// A `DocumentBlock.part` for each topic that has content.
   ///
   /// The cited lines are not among them, because they depend on the whole document.
-  let parts: [DocumentBlock]
+  package let parts: [DocumentBlock]
 
   /// Only what was not read or could not be judged, without which a reader would trust the report too much.
   init(unreadOf wording: Wording) {
@@ -13,7 +13,7 @@ struct Appendix {
     parts = [.part(wording.words(WordingHeading.notRead), level: 3, blocks)]
   }
 
-  init(_ wording: Wording) {
+  package init(_ wording: Wording) {
     let input = InputAppendix(wording)
     let account = [
       input.inputProblems(), input.notEvaluable(), input.coverage(), input.skipped(),

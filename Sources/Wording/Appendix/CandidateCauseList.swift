@@ -31,7 +31,7 @@ struct CandidateCauseList: SectionBuilder {
   private func describeCause(_ cause: Facts.Cause) -> RichText {
     let says = words(
       WordingNote.causeWithReason(
-        cause: causeName(cause.cause), reason: wording.localized(cause.because)))
+        cause: causeName(cause.cause), reason: wording.localized(cause.reason)))
     return [words(cause.verdict) + words.colon + says, wording.links(cause.evidence, limit: 1)]
       .joined(separator: " ")
   }

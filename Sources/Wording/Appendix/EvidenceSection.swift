@@ -1,14 +1,16 @@
 import Primitives
 
 /// The log lines that a document cites.
-struct EvidenceSection: SectionBuilder {
+package struct EvidenceSection: SectionBuilder {
   /// The maximum number of characters shown of a cited line.
   private static let maxLineLength = 800
 
-  let wording: Wording
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// The evidence section, with the log lines that `blocks` link to.
-  func evidence(citedBy blocks: [DocumentBlock]) -> [DocumentBlock] {
+  package func evidence(citedBy blocks: [DocumentBlock]) -> [DocumentBlock] {
     let lines = citedLines(in: blocks)
     return lines.isEmpty ? [] : wording.section(.evidence, [.evidence(lines)])
   }

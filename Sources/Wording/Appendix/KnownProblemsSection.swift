@@ -1,11 +1,13 @@
 import Primitives
 
 /// The section on problems acknowledged in `--known`.
-struct KnownProblemsSection: SectionBuilder {
-  let wording: Wording
+package struct KnownProblemsSection: SectionBuilder {
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// Lists each kind of acknowledged finding with its reason, and the entries that expired or matched nothing.
-  func blocks() -> [DocumentBlock] {
+  package func blocks() -> [DocumentBlock] {
     let whole = wording.allFacts
     guard !whole.known.isEmpty else { return [] }
     let details = Dictionary(

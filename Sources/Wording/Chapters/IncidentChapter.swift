@@ -1,25 +1,37 @@
 import Primitives
 
 /// All that a report says about one incident, which can be sent without the rest.
-struct IncidentChapter {
+package struct IncidentChapter {
   /// How much a chapter shows.
-  struct Detail {
+  package struct Detail {
     var maxServices: Int
     var hasChart = true
     var hasReach = true
     var hasTasks = true
+
+    package init(maxServices: Int, hasChart: Bool = true, hasReach: Bool = true, hasTasks: Bool = true) {
+      self.maxServices = maxServices
+      self.hasChart = hasChart
+      self.hasReach = hasReach
+      self.hasTasks = hasTasks
+    }
   }
 
-  let incident: Incident
+  package let incident: Incident
   let wording: Wording
   private var words: Localizer { wording.words }
 
-  var title: RichText {
+  package init(incident: Incident, wording: Wording) {
+    self.incident = incident
+    self.wording = wording
+  }
+
+  package var title: RichText {
     (incident.number.map { "\($0). " as RichText } ?? "")
       + IncidentSummary(incident, wording).title
   }
 
-  var time: RichText {
+  package var time: RichText {
     guard let from = incident.start, wording.clock.isKnown(from) else { return RichText() }
     let measured =
       incident.nodeProblems.map(\.interval) + [incident.harm.interval]
@@ -36,7 +48,7 @@ struct IncidentChapter {
   }
 
   /// The line below the title: severity, state, and how long the fault and the wrong lists lasted.
-  var facts: RichText {
+  package var facts: RichText {
     let (problems, harm) = (incident.nodeProblems, incident.harm)
     let periods = [
       length(of: problems.faultInterval, isOver: problems.allSatisfy(\.isOver)).map {
@@ -63,7 +75,7 @@ struct IncidentChapter {
   }
 
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
-  func parts(level: Int, _ detail: Detail) -> [DocumentBlock] {
+  package func parts(level: Int, _ detail: Detail) -> [DocumentBlock] {
     let builder = StatementBuilder(wording)
     let statements = builder.statements(of: incident)
     func list(_ role: Statement.Role) -> [DocumentBlock] {

@@ -66,7 +66,7 @@ extension IncidentTimeline {
     let address = operation.by?.address ?? ""
     let sender =
       isForwarded || address.isEmpty ? WordingMilestone.somebody.message : address.message
-    let instance = sections.instanceName(operation.subject)
+    let instance = wording.instanceName(operation.subject)
     if let status = operation.status, status >= 400 {
       return switch operation.kind {
       case .offline:
@@ -94,8 +94,8 @@ extension IncidentTimeline {
     let applied = operation.effects.filter { $0.state == .applied }
     return applied.grouped { $0.lag == nil }.flatMap { alike in
       let text = WordingMilestone.applies(
-        instance: sections.instanceName(operation.subject),
-        nodes: sections.enumeration(alike.map(\.node)))
+        instance: wording.instanceName(operation.subject),
+        nodes: wording.enumeration(alike.map(\.node)))
       return milestone(
         at: alike.compactMap(\.interval?.from).max().map { max($0, operation.began ?? $0) },
         .essential,
@@ -106,7 +106,7 @@ extension IncidentTimeline {
   private func stillListing(_ nodes: [InputText]) -> RichText {
     guard !nodes.isEmpty else { return RichText() }
     return words.semicolon
-      + words(WordingMilestone.keepsListing(nodes: sections.enumeration(nodes)))
+      + words(WordingMilestone.keepsListing(nodes: wording.enumeration(nodes)))
   }
 
   // MARK: the main instance
@@ -118,10 +118,10 @@ extension IncidentTimeline {
     guard let start = operation?.began ?? incident.interval.from else { return [] }
     let margin = Facts.Timeline.usualDelayMs
     // A wrong listing that began during the incident is followed to its end.
-    let ends = sections.rows(of: history.subject).map(\.period)
+    let ends = wording.rows(of: history.subject).map(\.period)
       .filter { incident.overlaps(from: $0.from, to: $0.to) }.compactMap(\.to)
     let last = incident.isOver ? incident.interval.to.map { ends.reduce($0, max) + margin } : nil
-    let end = last ?? sections.lastMoment ?? .max
+    let end = last ?? wording.lastMoment ?? .max
     let single = history.nodes.flatMap { node in
       // A node that was down begins with new lists, which are no change of the old ones.
       let known = node.periods.filter {
@@ -156,9 +156,9 @@ extension IncidentTimeline {
     let omitted = Set(folded)
     var rows = changes.indices.filter { !omitted.contains($0) }.flatMap { index in
       let change = changes[index]
-      let wording = wording(
+      let sentence = wording(
         for: change, of: history.subject, isFirst: index == 0 || index == firstReturn)
-      var text = words(wording(address(of: history), sections.enumeration(change.nodes)))
+      var text = words(sentence(address(of: history), wording.enumeration(change.nodes)))
       if index == 0, change.state != .shown {
         text += inferredNodes() + stillListing(laggingNodes(history, after: change))
       }
@@ -173,7 +173,7 @@ extension IncidentTimeline {
     if let first = folded.first, let final = folded.last {
       let text = WordingMilestone.flaps(
         count: folded.count, instance: address(of: history),
-        nodes: sections.enumeration(folded.flatMap { changes[$0].nodes }),
+        nodes: wording.enumeration(folded.flatMap { changes[$0].nodes }),
         time: wording.clock.second(changes[final].at))
       rows += milestone(at: changes[first].at, .detail, words(text))
     }
@@ -215,7 +215,7 @@ extension IncidentTimeline {
   private func inferredNodes() -> RichText {
     let nodes = incident.operations.first.map(wording.facts.inferredNodes) ?? []
     guard !nodes.isEmpty else { return RichText() }
-    return words.comma + words(WordingMilestone.inferred(nodes: sections.enumeration(nodes)))
+    return words.comma + words(WordingMilestone.inferred(nodes: wording.enumeration(nodes)))
   }
 
   private func address(of history: Facts.Timeline) -> RichText {

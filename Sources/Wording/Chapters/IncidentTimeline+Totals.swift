@@ -8,12 +8,12 @@ extension IncidentTimeline {
   }
 
   func course(of all: Harm, _ priority: Milestone.Priority = .essential) -> [Milestone] {
-    WrongListing.Kind.allCases.map(all.of).flatMap { harm -> [Milestone] in
+    Facts.WrongListing.Kind.allCases.map(all.of).flatMap { harm -> [Milestone] in
       guard let first = harm.first else { return [] }
       let (count, name, isStale) = (
-        harm.instanceCount, sections.instanceName(first.subject), first.kind == .stale
+        harm.instanceCount, wording.instanceName(first.subject), first.kind == .stale
       )
-      let nodes = HarmWording(sections).place(of: harm.beginning(with: first))
+      let nodes = HarmWording(wording).place(of: harm.beginning(with: first))
       var begin: WordingMilestone =
         isStale
         ? .becomesStale(instance: name, nodes: nodes) : .goesMissing(instance: name, nodes: nodes)
@@ -32,7 +32,7 @@ extension IncidentTimeline {
     let text: WordingMilestone =
       count > 1
       ? .lastEmptied(count: count)
-      : .emptiedOn(node: last.node, service: sections.subject(last.subject))
+      : .emptiedOn(node: last.node, service: wording.subject(last.subject))
     return milestone(at: last.from, .notable, words(text))
   }
 }

@@ -1,7 +1,7 @@
 import Primitives
 
 /// The incident report: a title, a chapter for each incident, and a folded appendix.
-struct PostMortem {
+package struct PostMortem {
   /// The number of incidents that get a chapter; the others are only rows of the overview.
   private static let maxChapters = 100
   /// The Markdown lines that a report of one incident may have before its appendix, and so any chapter.
@@ -18,7 +18,7 @@ struct PostMortem {
   private let incidents: [Incident]
   private var words: Localizer { wording.words }
 
-  init(_ wording: Wording) {
+  package init(_ wording: Wording) {
     self.wording = wording
     answer = ShortAnswer(wording)
     incidents = wording.incidents
@@ -39,7 +39,7 @@ struct PostMortem {
   // MARK: opening
 
   /// The title of the main incident, or the state of a cluster that had none.
-  var title: RichText {
+  package var title: RichText {
     guard let main = incidents.first else {
       if wording.tasks.isEmpty, !wording.facts.otherFilters.isEmpty,
         wording.facts.inputProblems.isEmpty
@@ -68,21 +68,21 @@ struct PostMortem {
   }
 
   /// Whether the tasks, if there are any, include those of the main incident.
-  var isVerdictOnMain: Bool { wording.tasks.isEmpty || incidents.first?.tasks.isEmpty != true }
+  package var isVerdictOnMain: Bool { wording.tasks.isEmpty || incidents.first?.tasks.isEmpty != true }
 
-  var verdict: RichText {
+  package var verdict: RichText {
     let text = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
     return isVerdictOnMain ? text : words(WordingReport.apartFromMain(verdict: text))
   }
 
   /// Missing input and active filters, which a reader must know before trusting the rest.
-  var caveats: [DocumentBlock] {
+  package var caveats: [DocumentBlock] {
     let all = (answer.scope + answer.caveats + ScopeNotes(wording).limits()).filter { !$0.isEmpty }
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }
 
   /// A table of all incidents in time order; empty unless there are several.
-  var overview: [DocumentBlock] {
+  package var overview: [DocumentBlock] {
     guard incidents.count > 1 else { return [] }
     let rows = incidents.sorted(on: { $0.number ?? .max }, by: <).map { incident -> [RichText] in
       let chapter = IncidentChapter(incident: incident, wording: wording)
@@ -101,7 +101,7 @@ struct PostMortem {
   // MARK: incidents
 
   /// The main incident and all that are at least a warning, the worst first.
-  var chapters: [IncidentChapter] {
+  package var chapters: [IncidentChapter] {
     incidents.filter { $0.rank == 0 || $0.severity >= .warning }.prefix(Self.maxChapters).map {
       IncidentChapter(incident: $0, wording: wording)
     }
@@ -148,7 +148,7 @@ struct PostMortem {
   // MARK: ending
 
   /// The most important events of logs without an incident, such as successful operations.
-  var routineEvents: [DocumentBlock] {
+  package var routineEvents: [DocumentBlock] {
     guard incidents.isEmpty else { return [] }
     let weights = wording.facts.operations.borrowed.filter {
       $0.weight != nil && !$0.isAsked && !$0.setsZeroWeight
@@ -183,7 +183,7 @@ struct PostMortem {
   }
 
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
-  var closing: [DocumentBlock] {
+  package var closing: [DocumentBlock] {
     let facts = wording.facts
     let isNew = incidents.isEmpty || !facts.input.isHistory && facts.nodeProblems.isEmpty
     return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []

@@ -1,4 +1,4 @@
 extension Wording {
   /// The incident report, which any writer can render.
-  package var report: Document { PostMortem(self).document() }
+  package var report: [DocumentBlock] { PostMortem(self).document() }
 }

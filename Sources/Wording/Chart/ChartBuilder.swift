@@ -1,20 +1,22 @@
 import Primitives
 
 /// Builds the chart of instance visibility over time.
-struct ChartBuilder: SectionBuilder {
+package struct ChartBuilder: SectionBuilder {
   /// The least time that a chart shows on each side of its events, in ms.
   private static let minMarginMs = OwnDuration.seconds(10)
   /// The maximum number of instances in a chart.
-  static let maxChartRows = 12
+  package static let maxChartRows = 12
   /// The maximum number of nodes with a track each; above it, similar nodes share a track.
   static let maxSeparateNodes = 5
 
-  let wording: Wording
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// The chart of these instances and all node problems, or nil if there is nothing to draw.
   ///
   /// Its time axis also covers `moments`.
-  func chart(
+  package func chart(
     of timelines: [Facts.Timeline], covering moments: [Int64] = [], hasAllLanes: Bool = false
   ) -> TimelineChart? {
     guard

@@ -1,21 +1,23 @@
 import Primitives
 
 /// Builds the chart of all wrong listings, for the page.
-struct HarmChartBuilder: SectionBuilder {
+package struct HarmChartBuilder: SectionBuilder {
   /// The number of equal parts of the time axis, which limits the bars of a track.
   private static let harmSlots: Int64 = 240
   private static let maxHarmTracks = 200
 
-  let wording: Wording
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// Nil without wrong listings.
-  func chart(in time: ClosedRange<Int64>) -> HarmChart? {
+  package func chart(in time: ClosedRange<Int64>) -> HarmChart? {
     let harm = Harm(facts.wrongListings)
     guard !harm.isEmpty else { return nil }
     let slotMs = (time.upperBound - time.lowerBound) / Self.harmSlots + 1
     let services = harm.byService
     return HarmChart(
-      histograms: WrongListing.Kind.allCases.map {
+      histograms: Facts.WrongListing.Kind.allCases.map {
         histogram(of: $0, harm.of($0), in: time, slotMs: slotMs)
       },
       services: services.prefix(Self.maxHarmTracks).map { track(of: $0, slotMs: slotMs) },
@@ -23,7 +25,7 @@ struct HarmChartBuilder: SectionBuilder {
   }
 
   private func histogram(
-    of kind: WrongListing.Kind, _ harm: Harm, in time: ClosedRange<Int64>, slotMs: Int64
+    of kind: Facts.WrongListing.Kind, _ harm: Harm, in time: ClosedRange<Int64>, slotMs: Int64
   ) -> HarmChart.Histogram {
     let changes: [(at: Int64, step: Int)] = harm.instances.flatMap(\.mergingOverlaps).flatMap {
       [(at: $0.from, step: 1), (at: max($0.to, $0.from + 1), step: -1)]
@@ -52,7 +54,7 @@ struct HarmChartBuilder: SectionBuilder {
   }
 
   private func track(of service: Harm, slotMs: Int64) -> TimelineChart.NodeTrack {
-    let bars = WrongListing.Kind.allCases.reversed().flatMap { kind in
+    let bars = Facts.WrongListing.Kind.allCases.reversed().flatMap { kind in
       var runs: [(rows: [Facts.WrongListing], end: Int64)] = []
       for row in service.rows where row.kind == kind {
         if row.from - slotMs > runs.last?.end ?? .min { runs.append(([], row.to)) }
@@ -72,5 +74,5 @@ struct HarmChartBuilder: SectionBuilder {
 }
 
 extension TimelineChart.BarStyle {
-  init(_ kind: WrongListing.Kind) { self = kind == .stale ? .wrong : .missing }
+  init(_ kind: Facts.WrongListing.Kind) { self = kind == .stale ? .wrong : .missing }
 }

@@ -1,18 +1,20 @@
 import Primitives
 
 /// Chooses the instance and the time for the small chart of an incident or of the short answer.
-struct IncidentChartBuilder: SectionBuilder {
+package struct IncidentChartBuilder: SectionBuilder {
   /// The maximum height of an incident's chart as text, including its axis and legend.
   static let maxIncidentChartLines = 11
 
-  let wording: Wording
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
   private var charts: ChartBuilder { ChartBuilder(wording) }
 
   /// The short answer's chart: the instance of the summary or of the first task, or else the first wrongly listed one.
   ///
   /// Below the summary of an incident it draws only that incident. Nil if no instance was wrongly listed, unless the
   /// report is narrowed to one subject.
-  func worstInstanceChart(of summarized: Incident?) -> TimelineChart? {
+  package func worstInstanceChart(of summarized: Incident?) -> TimelineChart? {
     let incident = wording.narrowedTo == nil ? summarized : nil
     let candidates = incident.map(timelines(inSummaryOf:)) ?? facts.timelines
     let subjects = wording.tasks.map { $0.asFinding(among: facts.findings).subject }

@@ -15,7 +15,7 @@ struct InstanceTracks: SectionBuilder {
       TimelineChart.NodeTrack(
         name: words(row.node),
         bars: bars(
-          row,
+          row.periods,
           wrong: wording.rows(of: timeline.subject).filter { $0.node == row.node }.map {
             ($0.period, .init($0.kind))
           }, in: time),
@@ -33,11 +33,11 @@ struct InstanceTracks: SectionBuilder {
   }
 
   func bars(
-    _ row: Facts.Timeline.NodeHistory,
+    _ periods: [Facts.Timeline.VisibilityPeriod],
     wrong: [(period: Facts.Interval, shade: TimelineChart.BarStyle)], in time: ClosedRange<Int64>
   ) -> [TimelineChart.Bar] {
     var bars: [TimelineChart.Bar] = []
-    func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Message?) {
+    func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Facts.Timeline.Doubt?) {
       let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))
       guard to > from else { return }
       var begin = from
@@ -50,7 +50,7 @@ struct InstanceTracks: SectionBuilder {
         TimelineChart.Bar(
           from: begin, to: to, shade: shade, tooltip: words(shade) + why + words.comma + span))
     }
-    for stretch in row.periods {
+    for stretch in periods {
       var from = stretch.from ?? .min
       let to = stretch.to ?? .max
       let shade: TimelineChart.BarStyle =

@@ -4,7 +4,7 @@ import Primitives
 ///
 /// People and assistants run the commands in advice, and anybody who can send a request can get text into a log. So a value that a shell
 /// or a database would interpret is replaced by a name in capitals. Titles and cited lines still show it.
-enum AdviceFormatter {
+package enum AdviceFormatter {
   /// The advice without unsafe arguments.
   ///
   /// `fields` are the arguments that a pattern captured. Those may become part of a command, so each must be one word. The others are
@@ -32,7 +32,7 @@ enum AdviceFormatter {
   }
 
   /// The captured value if it is safe to show in advice, otherwise an upper-case placeholder.
-  static func field(_ name: String, _ value: String) -> String {
+  package static func field(_ name: String, _ value: String) -> String {
     // A Java method, such as `Dubbo (Parser$1.<init>)`. No pattern can put it into a command.
     let isSafe =
       name == LoggedErrorFields.place ? isDescription(value, allowing: "$<>") : isWord(value[...])

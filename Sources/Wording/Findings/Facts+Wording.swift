@@ -1,4 +1,4 @@
-package import Primitives
+import Primitives
 
 
 
@@ -17,7 +17,7 @@ extension Facts {
 
 extension SemanticColor {
   /// The tone of a severity; nil where it needs none.
-  init?(_ severity: Severity) {
+  package init?(_ severity: Severity) {
     switch severity {
     case .critical: self = .critical
     case .warning: self = .warning

@@ -18,10 +18,6 @@ extension Facts.NodeProblem {
   /// A shell command that repairs the problem.
   var command: InputText? { wording?.details.resetPeers?.command }
 
-  /// The doubt that a sentence around the title must add, given one of its own; none if the title says "probably" itself.
-  func verdictOfSentence(atMost limit: Certainty = .proved) -> Certainty {
-    templates == .cpu ? .proved : min(verdict, limit)
-  }
 
   /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
   var checkOfClientPort: Message? {

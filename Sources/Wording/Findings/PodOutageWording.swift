@@ -19,7 +19,7 @@ struct PodOutageWording {
   var texts: ProblemTexts { ProblemTexts(title: title, text: text, advice: advice) }
 
   private var title: Message {
-    let time = RichText(own: String(clock.time(outage.stoppedAt ?? outage.began).prefix(8)))
+    let time = RichText(own: String(clock.time(outage.at).prefix(8)))
     let (code, isLoop) = (outage.exitCode, outage.isRepeated && !isOver)
     let what: WordingPod =
       switch outage.cause {

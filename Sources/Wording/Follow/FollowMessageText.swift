@@ -53,13 +53,13 @@ struct FollowMessageText {
   }
 
   /// A note with the time of the event, if the line has a later one.
-  private func earlier(_ time: Int64?, _ wording: (RichText) -> WordingFollow) -> RichText {
+  private func earlier(_ time: Int64?, _ note: (RichText) -> WordingFollow) -> RichText {
     guard let time, time != 0, message.at - time >= CivilCalendar.second,
       wording.clock.isKnown(time)
     else {
       return RichText()
     }
-    return words(wording(wording.clock.second(time)))
+    return words(note(wording.clock.second(time)))
   }
 
   // MARK: incidents

@@ -1,9 +1,11 @@
 /// Words how far an operation has spread.
-struct OperationProgressLine: SectionBuilder {
-  let wording: Wording
+package struct OperationProgressLine: SectionBuilder {
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// The operation without its time, as in "offline 10.0.15.1:8080 (wall-0): node1 ✓ node2 ✓ node3 waiting".
-  func line(_ progress: OperationProgress) -> RichText {
+  package func line(_ progress: OperationProgress) -> RichText {
     let operation = progress.operation
     let action =
       operation.setsZeroWeight

@@ -1,14 +1,14 @@
 import Primitives
 
 /// Formats times in the nodes' time zone, so that they can be found in the logs, or in UTC if the zones differ.
-struct NodeTimeFormatter: Sendable {
+package struct NodeTimeFormatter: Sendable {
   private let clock: NodeClock
 
   init(_ clock: NodeClock) { self.clock = clock }
-  init(_ facts: Facts) { clock = NodeClock(facts) }
+  package init(_ facts: Facts) { clock = NodeClock(facts) }
 
   /// The time zone label, such as `+08:00` or `UTC`; nil if the zone is unknown and times are shown as logged.
-  var zone: RichText? {
+  package var zone: RichText? {
     guard !clock.zoneNames.isEmpty else { return "UTC" }
     return clock.isAssumed ? nil : clock.zoneNames.map { "\($0)" as RichText }.joined(separator: ", ")
   }
@@ -19,21 +19,21 @@ struct NodeTimeFormatter: Sendable {
 
 
   /// Formats a time as `2026-11-23 07:12:58.301`.
-  func dateAndTime(_ at: Int64) -> String {
+  package func dateAndTime(_ at: Int64) -> String {
     TimeFormatter.dateAndTime(at, offsetMinutes: clock.offset(at: at))
   }
 
   /// Formats a time as `07:12:58.301`.
-  func time(_ at: Int64) -> String { TimeFormatter.time(at, offsetMinutes: clock.offset(at: at)) }
+  package func time(_ at: Int64) -> String { TimeFormatter.time(at, offsetMinutes: clock.offset(at: at)) }
 
   /// Formats a time as `07:12:58.301`, preceded by the date if the report covers several days.
   func moment(_ at: Int64) -> RichText { RichText(own: clock.isOneDay ? time(at) : dateAndTime(at)) }
 
   /// True if the value is a real time of day, not a placeholder for a line without a timestamp.
-  func isKnown(_ at: Int64) -> Bool { TimeFormatter.time(at) != "–" }
+  package func isKnown(_ at: Int64) -> Bool { TimeFormatter.time(at) != "–" }
 
   /// Formats a time as `07:12:58`, preceded by the date if the report covers several days.
-  func second(_ at: Int64) -> RichText {
+  package func second(_ at: Int64) -> RichText {
     let text = moment(at).plainText
     return RichText(own: text.count > 4 ? String(text.dropLast(4)) : text)
   }
@@ -41,7 +41,7 @@ struct NodeTimeFormatter: Sendable {
   /// Formats an interval as `07:12:45 – 07:13:50`.
   ///
   /// The end has a date if it is on another day.
-  func span(_ interval: Facts.Interval) -> RichText {
+  package func span(_ interval: Facts.Interval) -> RichText {
     let from = interval.from.map { second($0) } ?? "–"
     guard let to = interval.to, to - (interval.from ?? to) >= CivilCalendar.second else {
       return from
@@ -63,7 +63,7 @@ struct NodeTimeFormatter: Sendable {
   }
 
   /// Formats a range as `2026-11-23 07:11 – 07:15`; the end has a date only if it is on another day.
-  func minutes(_ from: Int64, _ to: Int64) -> RichText {
+  package func minutes(_ from: Int64, _ to: Int64) -> RichText {
     let (first, last) = (dateAndTime(from).prefix(16), dateAndTime(to).prefix(16))
     guard isKnown(to), first != last else { return RichText(own: String(first)) }
     return RichText(own: "\(first) – \(last.dropFirst(clock.isSameDay(from, to) ? 11 : 0))")
@@ -75,7 +75,7 @@ struct NodeTimeFormatter: Sendable {
     .map { $0 * 1_000 } + [1, 2, 7, 14, 28].map { $0 * CivilCalendar.day }
 
   /// About six axis ticks at round times, with the shortest unambiguous labels.
-  func ticks(_ span: ClosedRange<Int64>) -> [AxisTick] {
+  package func ticks(_ span: ClosedRange<Int64>) -> [AxisTick] {
     let length = span.upperBound - span.lowerBound
     let step = NodeTimeFormatter.steps.first { length / $0 <= 6 } ?? length / 6 + 1
     let ahead = Int64(clock.offset(at: span.lowerBound)) * 60_000

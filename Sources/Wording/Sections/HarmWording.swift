@@ -91,7 +91,7 @@ struct HarmWording: SectionBuilder {
 
   /// The mechanism of these rows in words; nil if it is not known.
   func explanation(of harm: Harm) -> RichText? {
-    let isV1 = wording.assessment.scope.writers.contains(where: \.isV1)
+    let isV1 = wording.facts.scope.writers.contains(where: \.isV1)
     let nodes =
       harm.isUniform ? wording.enumeration(harm.nodes).message : WordingHarm.someNodes.message
     let text: WordingMechanismCause? =

@@ -1,11 +1,11 @@
 /// The title of an incident and its leading statements: who was hurt, why, whether it is over, and what to do.
-struct IncidentSummary {
+package struct IncidentSummary {
   /// The headline of the incident, without a full stop.
-  let title: RichText
+  package let title: RichText
   /// In the order of rank.
   let statements: [Statement]
   /// The statements as a paragraph, which is complete without the title.
-  let text: RichText
+  package let text: RichText
   /// The paragraph without the step, for outputs that list the tasks right after it.
   let account: RichText
   /// Ids of the lines that support the summary, the most important first.

@@ -1,13 +1,15 @@
 import Primitives
 
 /// The table of members, and the line that stands for it while all is well.
-struct MemberTable: SectionBuilder {
-  typealias Column = (title: WordingMembers, cell: (Facts.Member) -> RichText?)
+package struct MemberTable: SectionBuilder {
+  package typealias Column = (title: WordingMembers, cell: (Facts.Member) -> RichText?)
 
-  let wording: Wording
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// The columns after the node's name that have a value for some member.
-  var columns: [Column] {
+  package var columns: [Column] {
     let all: [Column] = [
       (.version, { $0.version.map { words($0) } }), (.seenAs, seenAs), (.raft, role),
       (.instances, { $0.instanceCount.map { "\($0)" } }),
@@ -17,7 +19,7 @@ struct MemberTable: SectionBuilder {
   }
 
   /// Nil if the input shows nothing about members beyond the name of one node.
-  var table: Table? {
+  package var table: Table? {
     let columns = self.columns
     guard !columns.isEmpty, facts.members.count > 1 || facts.registry != nil else { return nil }
     return Table(

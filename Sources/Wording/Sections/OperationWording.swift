@@ -139,11 +139,11 @@ struct OperationWording: SectionBuilder {
   /// Clauses naming the nodes that applied the operation, kept listing the instance, or logged nothing.
   private func resultByNode(of operation: Facts.Operation) -> RichText {
     let listings = operation.hasLag ? wording.wrongListings(after: operation) : []
-    func clause(_ effects: [Facts.NodeEffect], _ wording: (RichText) -> WordingAnswer) -> RichText
+    func clause(_ effects: [Facts.NodeEffect], _ sentence: (RichText) -> WordingAnswer) -> RichText
     {
       effects.isEmpty
         ? ""
-        : words(wording(wording.abbreviatedList(effects.map(\.node), Wording.maxNames)))
+        : words(sentence(wording.abbreviatedList(effects.map(\.node), Wording.maxNames)))
     }
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }
     let others = operation.effects.filter { $0.lag?.isCertain != true }

@@ -1,11 +1,13 @@
 import Primitives
 
 /// The table of who reached whom during an incident.
-struct ReachTable: SectionBuilder {
-  let wording: Wording
+package struct ReachTable: SectionBuilder {
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// Nil unless connections of more than two nodes failed, and no other fault explains some of the failures.
-  func table(of incident: Incident) -> Table? {
+  package func table(of incident: Incident) -> Table? {
     guard let problem = incident.problemWithFailedLinks, wording.allFacts.isOnlyFault(problem)
     else { return nil }
     let reach = problem.reach
@@ -23,7 +25,7 @@ struct ReachTable: SectionBuilder {
   }
 
   /// Of three nodes, the title of a known cause says as much as the table.
-  func isNeeded(for incident: Incident) -> Bool {
+  package func isNeeded(for incident: Incident) -> Bool {
     facts.nodes.count > 3 || incident.mainProblem?.kind == .unidentified
   }
 

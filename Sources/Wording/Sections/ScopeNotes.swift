@@ -1,14 +1,16 @@
 import Primitives
 
 /// Notes on the report's coverage, for users who read only the short answer.
-struct ScopeNotes: SectionBuilder {
-  let wording: Wording
+package struct ScopeNotes: SectionBuilder {
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
   func sentences() -> [RichText] {
     var sentences = facts.unreadNodes.map { unread in
       let says = WordingScope.unreadNode(
-        node: unread.node, reason: wording.localized(unread.reason))
+        node: unread.node, reason: wording.localized(unread.error))
       return RichText.strong(wording.asSentence(words(says)))
     }
     if !sentences.isEmpty, !facts.nodes.isEmpty {
@@ -67,7 +69,7 @@ struct ScopeNotes: SectionBuilder {
   }
 
   /// A note naming the reference clock, if any node's times were corrected.
-  func clockNote() -> RichText {
+  package func clockNote() -> RichText {
     guard facts.nodes.contains(where: \.isCorrected),
       let node = facts.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
     else { return RichText() }

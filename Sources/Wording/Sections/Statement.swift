@@ -3,9 +3,9 @@ import Primitives
 /// A sentence about an incident or a task.
 ///
 /// Every output chooses among them with a `StatementSelection`.
-struct Statement {
+package struct Statement {
   /// The purpose of a statement, in order of rank; the first four make up the summary.
-  enum Role: Comparable {
+  package enum Role: Comparable {
     /// The affected consumers and the duration of the harm.
     case harm
     case cause
@@ -33,7 +33,7 @@ struct Statement {
     case missingInstances([InputText])
     /// The slowest link of the incident that has this main node problem.
     case slowedLink(of: String?)
-    case mechanism(FailedCalls.Cause)
+    case mechanism(Facts.FailedCalls.Cause)
     case advice(Message)
   }
 

@@ -1,13 +1,15 @@
-import Primitives
+package import Primitives
 
 /// Sync delay in figures: from a request to each node's list, and on each link between nodes.
-struct SyncDelay: SectionBuilder {
+package struct SyncDelay: SectionBuilder {
   /// The maximum number of rows in a table; a larger cluster shows its worst nodes and links.
   private static let maxRows = 12
   /// The maximum number of sentences about slowed links above the table.
   private static let maxSentences = 4
 
-  let wording: Wording
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
 
   /// The tables of nodes and links, without a heading; empty if nothing was measured.
   var blocks: [DocumentBlock] { nodeTable + linkTable }
@@ -95,15 +97,17 @@ struct SyncDelay: SectionBuilder {
 // The figures of the live screen.
 extension SyncDelay {
   /// The latest delays of one node.
-  struct Current {
+  package struct Current {
     /// The delay of a change that the node still lacks, or else of the last one that could be measured.
-    var visibility: RichText = "–"
+    package var visibility: RichText = "–"
     /// The time that copies need on the slowest link to the node.
-    var copies: RichText = "–"
-    var isSlow = false
+    package var copies: RichText = "–"
+    package var isSlow = false
+
+    package static let unknown = Current()
   }
 
-  var currentByNode: [InputText: Current] {
+  package var currentByNode: [InputText: Current] {
     var nodes: [InputText: Current] = [:]
     for delay in facts.visibilityDelays {
       guard let sample = delay.pending ?? delay.latest else { continue }

@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 // The formatting that all sections share: names, times, links and measurements.
 extension Wording {
@@ -8,12 +8,12 @@ extension Wording {
   }
 
   /// Links to at most `limit` cited lines, followed by the number of remaining ones.
-  func links(_ ids: [String], limit: Int = 8) -> RichText {
+  package func links(_ ids: [String], limit: Int = 8) -> RichText {
     abbreviatedList(ids.map { link($0) }, limit, separator: " ")
   }
 
   /// The text in the output language, marked as untrusted because it contains names from logs.
-  func localized(_ text: Message) -> RichText { RichText(words.text(text)) }
+  package func localized(_ text: some MessageArgument) -> RichText { RichText(words.text(text)) }
 
   /// The severity's name in its colour.
   func chip(_ severity: Severity) -> RichText {
@@ -21,12 +21,12 @@ extension Wording {
   }
 
   /// Appends a full stop unless the text is empty or already ends a sentence.
-  func asSentence(_ phrase: RichText) -> RichText {
+  package func asSentence(_ phrase: RichText) -> RichText {
     phrase.isEmpty || phrase.isSentence ? phrase : phrase + words.stop
   }
 
   /// Joins names with commas.
-  func list(_ names: [InputText]) -> RichText {
+  package func list(_ names: [InputText]) -> RichText {
     names.map { words($0) }.joined(separator: words.listComma)
   }
 
@@ -36,10 +36,10 @@ extension Wording {
   }
 
   /// The subject's display name, or `?` if it is unknown.
-  func subject(_ subject: Facts.Subject) -> RichText { name(subject) ?? "?" }
+  package func subject(_ subject: Facts.Subject) -> RichText { name(subject) ?? "?" }
 
   /// The subject's display name, such as `10.0.1.21:8080` (`orders`); default namespace and group are omitted.
-  func name(_ subject: Facts.Subject) -> RichText? {
+  package func name(_ subject: Facts.Subject) -> RichText? {
     var parts: [InputText] = []
     if let address = subject.address { parts.append(address) }
     if let client = subject.client, subject.address != client { parts.append(client) }
@@ -56,7 +56,7 @@ extension Wording {
   func moment(_ at: Int64?) -> RichText { at.map(clock.moment) ?? "–" }
 
   /// Formats an interval in the nodes' time zone.
-  func interval(_ interval: Facts.Interval) -> RichText {
+  package func interval(_ interval: Facts.Interval) -> RichText {
     switch (interval.from, interval.to) {
     case (let from?, let to?): clock.range(from, to)
     case (let from?, nil): words(WordingNote.opened(time: moment(from)))
@@ -69,7 +69,7 @@ extension Wording {
   func measured(_ measured: [Measure: Int64]) -> RichText {
     measured.sorted { $0.key.rawValue < $1.key.rawValue }.map { key, value in
       words(
-        WordingNote.measuredNote(name: Message(generated: key.label), value: key.message(value)))
+        WordingNote.measuredNote(name: Message(generated: key.label), value: key.isDuration ? RoundedDuration(value) : value))
     }.joined(separator: words.comma)
   }
 

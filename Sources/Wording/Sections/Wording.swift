@@ -1,28 +1,28 @@
-import Primitives
+package import Primitives
 
 /// A diagnosis in one language, with the indexes and formatting helpers that all its outputs share.
 ///
 /// It is a class so that the many builders that hold it do not each copy the facts.
 package final class Wording {
   /// The facts including the problems acknowledged in `--known`.
-  let allFacts: Facts
+  package let allFacts: Facts
   /// The diagnosis without those problems, and its facts.
   let diagnosis: Diagnosis
-  let facts: Facts
+  package let facts: Facts
   let index: ReportIndex
-  let words: Localizer
-  let clock: NodeTimeFormatter
-  let options: RenderOptions
+  package let words: Localizer
+  package let clock: NodeTimeFormatter
+  package let options: RenderOptions
   let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
 
-  var tasks: [Diagnosis.Task] { diagnosis.tasks }
-  var incidents: [Incident] { diagnosis.incidents }
+  package var tasks: [Diagnosis.Task] { diagnosis.tasks }
+  package var incidents: [Incident] { diagnosis.incidents }
   var numbers: IncidentNumbers { diagnosis.numbers }
   var standingRisks: StandingRisks { diagnosis.standingRisks }
 
   /// The maximum number of names or consequences listed before the rest is only counted.
-  static let maxNames = 3
+  package static let maxNames = 3
 
   package convenience init(_ whole: Diagnosis, _ options: RenderOptions) {
     let diagnosis = whole.withoutKnown
@@ -43,7 +43,7 @@ package final class Wording {
     facts = diagnosis.facts
     clock = NodeTimeFormatter(allFacts)
     words = Localizer(
-      Redactor(options), shortNames: allFacts.registry?.shortNames ?? [:], isStandalone: allFacts.isStandalone)
+      Redactor(options), shortNames: allFacts.registry?.shortNames ?? [:], variants: allFacts.templateVariants)
   }
 
   func translated(to language: Language) -> Wording {
@@ -58,13 +58,13 @@ package final class Wording {
   }
 
   /// The end of the logs, or the last moment before the cluster was shut down.
-  var lastMoment: Int64? { assessment.lastMoment }
+  package var lastMoment: Int64? { facts.lastMoment }
 
   /// The service, instance or node that the report is narrowed to.
   var narrowedTo: InputText? { facts.filters.first { $0.option == "--about" }?.value }
 
   /// The certain wrong listings of an instance, in time order.
-  func rows(of subject: Facts.Subject) -> [Facts.WrongListing] {
+  package func rows(of subject: Facts.Subject) -> [Facts.WrongListing] {
     (index.wrongListingsByIP[subject.ip] ?? []).filter { $0.subject.isSame(as: subject) }
   }
 
@@ -79,13 +79,13 @@ package final class Wording {
   }
 
   /// The first finding of each kind, with the number of findings of that kind.
-  func kinds(of findings: [Facts.Finding]) -> [(first: Facts.Finding, count: Int)] {
+  package func kinds(of findings: [Facts.Finding]) -> [(first: Facts.Finding, count: Int)] {
     let kinds = findings.borrowed.map { $0.kind }
     return kinds.indices.grouped { kinds[$0] }.map { (findings[$0[0]], $0.count) }
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.
-  func similarSuffix(_ count: Int) -> RichText {
+  package func similarSuffix(_ count: Int) -> RichText {
     count > 0 ? "\(words.gap)\(words(WordingNote.alike(count: count)))" : RichText()
   }
 
@@ -104,9 +104,9 @@ package final class Wording {
   /// A note that `count` elements were omitted; empty if none were.
   ///
   /// With a subject, the note includes the `trace` command for it.
-  func leftOut(_ count: Int, like subject: Facts.Subject? = nil) -> [DocumentBlock] {
+  package func leftOut(_ count: Int, like subject: Facts.Subject? = nil) -> [DocumentBlock] {
     guard count > 0 else { return [] }
-    var text = words(WordingNote.capped(count: count))
+    var text = words(WordingPage.capped(count: count))
     if let name = subject.flatMap({ $0.address ?? $0.service ?? $0.client }) {
       let trace = [facts.tool.name, "trace", words.text(name)].map { Escaping.shell($0) }
       let command = RichText.code(trace.joined(separator: " "))
@@ -123,7 +123,7 @@ package final class Wording {
   }
 
   /// Joins the first `limit` names and appends the number of remaining ones.
-  func abbreviatedList(_ names: [InputText], _ limit: Int) -> RichText {
+  package func abbreviatedList(_ names: [InputText], _ limit: Int) -> RichText {
     abbreviatedList(names.map { words($0) }, limit, separator: words.listComma)
   }
 }

@@ -78,7 +78,7 @@ struct FollowUpSteps {
       !main.isAboutInstance || incident.tasks.isEmpty && main.measured[.backAfterMs] == nil
     else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
-    return main.isOngoing ? main.advice : [main.bug?.repair ?? main.advice.first].compactMap(\.self)
+    return main.isOngoing ? main.advice : [main.repair].compactMap(\.self)
   }
 
   /// Whether the first advice on failed calls looks for a fault instead of preventing one.
@@ -87,7 +87,7 @@ struct FollowUpSteps {
       .fixNode, .checkWayToNacos, .checkNetwork, .checkProvider, .checkBoth, .checkReach,
       .checkCrash, .upgrade,
     ]
-    .contains(WordingCallAdvice(rawValue: calls.variant))
+    .contains(Facts.FailedCalls.Step(rawValue: calls.variant))
   }
 
   /// The changes that would have avoided the harm, the most specific first.

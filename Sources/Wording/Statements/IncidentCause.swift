@@ -238,7 +238,7 @@ struct IncidentCause {
     return item
   }
 
-  private func mechanism(of cause: FailedCalls.Cause, in calls: Facts.FailedCalls)
+  private func mechanism(of cause: Facts.FailedCalls.Cause, in calls: Facts.FailedCalls)
     -> WordingRootCause
   {
     let (consumer, service) = (calls.consumer, wording.targets(of: [calls]))
@@ -262,7 +262,7 @@ struct IncidentCause {
       case .heartbeatsAfterOffline(let count?): .countedHeartbeats(count: count, instance: instance)
       case .heartbeatsAfterOffline(nil): .heartbeatsAfterOffline(instance: instance)
       case .heartbeats(let cause):
-        .heartbeats(instance: instance, reason: wording.localized(cause.because))
+        .heartbeats(instance: instance, reason: wording.localized(cause.reason))
       case .sync: .sync(instance: instance)
       case .failedRequest(let node): .failedRequest(node: node)
       }

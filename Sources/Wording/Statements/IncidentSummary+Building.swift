@@ -2,7 +2,7 @@ import Primitives
 
 extension IncidentSummary {
   /// Summarises one of the incidents of `sections`, or reuses its summary.
-  init(_ incident: Incident, _ wording: Wording, isLive: Bool = false) {
+  package init(_ incident: Incident, _ wording: Wording, isLive: Bool = false) {
     let key = isLive ? nil : incident.rank
     self =
       key.flatMap { wording.statementCache.summaries[$0] }

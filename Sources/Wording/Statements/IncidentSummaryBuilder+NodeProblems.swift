@@ -27,12 +27,12 @@ extension IncidentSummaryBuilder {
       title: title(ofProblem: main), statements: [], evidence: main.evidence,
       covers: named.map(\.id) + harm.covers)
     if let error = incident.findings.borrowed.first(where: main.isExplained) {
-      let others = SimilarFindingsWording(sections).similarSuffix(error, in: incident.findings)
+      let others = SimilarFindingsWording(wording).similarSuffix(error, in: incident.findings)
       draft.evidence = error.evidence + main.evidence
       // A misconfiguration's title is only a vaguer form of its finding.
       draft.statements =
         error.isLoggedError
-        ? [opening(sections.because(first, clause(error.title) + others, error.verdict))]
+        ? [opening(wording.because(first, clause(error.title) + others, error.verdict))]
           + statementBuilder.sentences(.cause, of: error).prefix(effects.isEmpty ? 1 : 0)
         : [
           opening(dated(draft.title + others, main.interval, isOver: false)),
@@ -100,7 +100,7 @@ extension IncidentSummaryBuilder {
   /// The sentence that distinguishes a slow link from a broken one; empty for other problems.
   var slowedLink: Statement {
     let links =
-      incident.mainProblem?.kind == .link ? SyncDelay(sections).slowedLinks(in: incident) : []
+      incident.mainProblem?.kind == .link ? SyncDelay(wording).slowedLinks(in: incident) : []
     return Statement(
       .cause, links.first ?? RichText(), topic: .slowedLink(of: incident.mainProblem?.id))
   }
@@ -157,13 +157,13 @@ extension IncidentSummaryBuilder {
     if clauses.isEmpty, listed.isEmpty, dropped.isEmpty,
       let worst = caused.first(where: { firstOpenRequest == nil || !$0.matches(.wrongListing) })
     {
-      let others = SimilarFindingsWording(sections).similarSuffix(worst, in: caused)
+      let others = SimilarFindingsWording(wording).similarSuffix(worst, in: caused)
       // A notice may only coincide with the problem.
       guard worst.severity >= .warning else {
         return ([Statement(.state, say(.meanwhile(what: clause(worst.title) + others)))], [])
       }
       let alike = caused.filter { $0.isSameKind(as: worst) }
-      let what = sections.asSentence(wording.localized(worst.title) + others)
+      let what = wording.asSentence(wording.localized(worst.title) + others)
       clauses = [[what, dropWording.recovery(from: alike)].joined(separator: words.gap)]
       covers = alike.map(\.id)
     }
@@ -191,7 +191,7 @@ extension IncidentSummaryBuilder {
   private func failureIDs(of issues: [Facts.UnresolvedIssue]) -> [String] {
     let operations = Set(issues.compactMap(\.operation))
     return ids { one in
-      guard one.matches(.operationFailed), let index = sections.index.operation(of: one) else {
+      guard one.matches(.operationFailed), let index = wording.index.operation(of: one) else {
         return false
       }
       return operations.contains(facts.operations[index].id)

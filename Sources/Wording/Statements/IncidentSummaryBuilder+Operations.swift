@@ -5,18 +5,18 @@ extension IncidentSummaryBuilder {
   /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
   func laggedOperation() -> Draft? {
     guard let operation = incident.operations.first,
-      let request = OperationWording(sections).request(of: operation)
+      let request = OperationWording(wording).request(of: operation)
     else { return nil }
     let certain = operation.effects.filter { $0.lag?.isCertain == true }
     let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
     guard !lagging.isEmpty else { return nil }
     // A cause that is acknowledged in `--known` belongs to no incident.
     let problems =
-      incident.nodeProblems.isEmpty ? sections.allFacts.nodeProblems : incident.nodeProblems
+      incident.nodeProblems.isEmpty ? wording.allFacts.nodeProblems : incident.nodeProblems
     let cause = problems.first { one in lagging.contains { $0.lag?.cause == one.id } }
     // A node problem that does not explain the lag is the larger event.
     guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
-    let listings = sections.wrongListings(after: operation).filter { listing in
+    let listings = wording.wrongListings(after: operation).filter { listing in
       lagging.contains { $0.node == listing.node } || listing.rows[0].mechanism == .oldConnection
     }
     // A node that applied the change late without listing the instance, as after a pause, is the least of the harm.
@@ -74,7 +74,7 @@ extension IncidentSummaryBuilder {
   /// The nodes that list the instance of an operation when the logs end.
   private func stillListing(_ operation: Facts.Operation) -> [InputText] {
     incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }?.nodes
-      ?? sections.wrongListings(after: operation).filter { !$0.isOver }.map(\.node)
+      ?? wording.wrongListings(after: operation).filter { !$0.isOver }.map(\.node)
   }
 
   /// The ids of the operation and of the findings on its instance.
@@ -136,13 +136,13 @@ extension IncidentSummaryBuilder {
     -> RichText
   {
     if let problem {
-      return sections.because(missed, cause(problem), problem.certainty(asCauseOf: lagging))
+      return wording.because(missed, cause(problem), problem.certainty(asCauseOf: lagging))
     }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.borrowed.first { one in
       one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
     }
-    if let reason { return sections.because(missed, clause(reason.title), .ofInferredCause) }
+    if let reason { return wording.because(missed, clause(reason.title), .ofInferredCause) }
     // A filter may have removed the reason.
     return facts.filters.isEmpty ? say(.noCause(what: missed)) : missed
   }
@@ -165,7 +165,7 @@ extension IncidentSummaryBuilder {
       guard isLagging else { return (nil, say(isLive ? .listedAgainNow : .listedAgain)) }
       let open = listings.filter { !$0.isOver }
       guard !open.isEmpty else { return (nil, RichText()) }
-      let (time, nodes) = (sections.duration(of: open), NameList(open.map(\.node)))
+      let (time, nodes) = (wording.duration(of: open), NameList(open.map(\.node)))
       let listed: WordingSummary =
         isLive ? .listedSoFar(nodes: nodes, time: time) : .stillListed(nodes: nodes, time: time)
       return (nil, say(listed))
@@ -183,7 +183,7 @@ extension IncidentSummaryBuilder {
     if ended?.periods.count ?? 0 > 1 {
       length = say(.onAndOff(time: length))
     } else if !listings.isEmpty {
-      length = sections.lasting(ended == nil ? [lag] : listings.map(\.milliseconds))
+      length = wording.lasting(ended == nil ? [lag] : listings.map(\.milliseconds))
     }
     let wording: WordingSummary =
       operation.isOffline && next?.state == .gone
@@ -218,7 +218,7 @@ extension IncidentSummaryBuilder {
   /// Describes an operation that failed, had no effect or was undone.
   func failedOperation(_ operation: Facts.Operation) -> Draft? {
     guard let main = incident.mainFinding,
-      let request = OperationWording(sections).request(of: operation)
+      let request = OperationWording(wording).request(of: operation)
     else {
       return nil
     }
@@ -227,7 +227,7 @@ extension IncidentSummaryBuilder {
     }
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
     let result = [
-      dated(request, operation.began), OperationWording(sections).result(of: operation),
+      dated(request, operation.began), OperationWording(wording).result(of: operation),
     ]
     let state = open.map {
       $0.nodes.isEmpty ? RichText() : say(.stillOnline(nodes: NameList($0.nodes)))
@@ -262,7 +262,7 @@ extension IncidentSummaryBuilder {
   }
 
   private func leftAgain(_ finding: Facts.Finding, after operation: Facts.Operation) -> RichText {
-    let listings = sections.wrongListings(after: operation)
+    let listings = wording.wrongListings(after: operation)
     if listings.allSatisfy(\.isOver), let end = time(listings.compactMap(\.periods.last?.to).max())
     {
       return say(.stayedUntil(time: end))
@@ -291,6 +291,6 @@ extension IncidentSummaryBuilder {
       (result, reason) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
     default: return nil
     }
-    return sections.because(result, say(reason), finding.verdict)
+    return wording.because(result, say(reason), finding.verdict)
   }
 }

@@ -105,7 +105,7 @@ struct IncidentSummaryBuilder {
 
   /// The cause that lasted longest; a stale cache counts only if there is no other.
   func mainCause(of calls: Facts.FailedCalls) -> (
-    cause: FailedCalls.Cause, clause: RichText
+    cause: Facts.FailedCalls.Cause, clause: RichText
   )? {
     let specific = calls.stages.filter { $0.cause != .balancerCache }
     let stage = (specific.isEmpty ? calls.stages : specific).max {
@@ -115,7 +115,7 @@ struct IncidentSummaryBuilder {
     return (cause, say(Self.wording(of: cause, for: calls.consumer)))
   }
 
-  private static func wording(of cause: FailedCalls.Cause, for consumer: InputText)
+  private static func wording(of cause: Facts.FailedCalls.Cause, for consumer: InputText)
     -> WordingSummary
   {
     switch cause {

@@ -1,18 +1,18 @@
-import Primitives
+package import Primitives
 
 /// The output of `status`: the verdict, the table of instances, and notes on lagging and unknown cells.
 package struct StatusDocument {
-  let wording: Wording
+  package let wording: Wording
   /// The status as the table shows it; JSON has every row of the report.
-  let status: ClusterStatus
-  let verdict: StatusVerdict
-  var words: Localizer { wording.words }
+  package let status: ClusterStatus
+  package let verdict: StatusVerdict
+  package var words: Localizer { wording.words }
 
   /// The maximum number of notes of one kind below the table; JSON has all of them.
   private static let maxNotes = 12
 
   package init(_ facts: Facts, _ verdict: StatusVerdict, _ options: RenderOptions) {
-    wording = Wording(facts, options)
+    wording = Wording(Diagnosis(facts), options)
     status = wording.allFacts.status?.tabulated(for: verdict.query) ?? ClusterStatus()
     self.verdict = verdict
   }
@@ -48,7 +48,7 @@ package struct StatusDocument {
   // MARK: above the table
 
   /// Whether the answer is yes, with no doubt and no unknown state.
-  var isClear: Bool {
+  package var isClear: Bool {
     verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
       && (verdict.expectation != nil
         || wording.facts.areMembersWell && wording.facts.malfunctions.isEmpty
@@ -63,7 +63,7 @@ package struct StatusDocument {
   }
 
   /// The name, size and version of the cluster, as far as they are known.
-  var cluster: RichText {
+  package var cluster: RichText {
     var parts: [RichText] = []
     if let cluster = wording.facts.cluster { parts.append(words(cluster)) }
     if let name = wording.facts.context { parts.append(words(WordingPod.context(name: name))) }
@@ -75,7 +75,7 @@ package struct StatusDocument {
     return parts.joined(separator: " · ")
   }
 
-  var asOf: RichText {
+  package var asOf: RichText {
     guard let at = status.at, wording.clock.isKnown(at) else { return RichText() }
     let time = RichText(own: String(wording.clock.dateAndTime(at).dropLast(".000".count)))
     let zone: RichText = wording.clock.zone.map { " (\($0))" } ?? RichText()
@@ -83,7 +83,7 @@ package struct StatusDocument {
   }
 
   /// Sentences about what the verdict lacks, and about calls that may still arrive.
-  var caveats: [RichText] {
+  package var caveats: [RichText] {
     var caveats = verdict.doubts.map(wording.localized)
     caveats += wording.facts.inputProblems.prefix(Self.maxNotes).map {
       wording.asSentence(words.code($0.source) + words.colon + wording.localized($0.message))
@@ -115,7 +115,7 @@ package struct StatusDocument {
   }
 
   /// The node problems and malfunctions that continue and the risks, each with what to do.
-  var warnings: [RichText] {
+  package var warnings: [RichText] {
     let problems = ongoingProblems.map { warning(title: $0.title, advice: $0.advice) }
     // In logs, the advice for a node that is down has its malfunction already.
     let malfunctions = wording.facts.malfunctions.filter { one in
@@ -152,7 +152,7 @@ package struct StatusDocument {
   private var hasChanges: Bool { status.instances.contains { $0.lastChange != nil } }
 
   /// The service, the instance, each node and, if any row has them, the consumers and the last change.
-  func columns(for rows: [ClusterStatus.Row]) -> [(
+  package func columns(for rows: [ClusterStatus.Row]) -> [(
     title: RichText, cell: (ClusterStatus.Row) -> RichText
   )] {
     var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
@@ -200,8 +200,8 @@ package struct StatusDocument {
     return row.weight == 0 ? address + words.gap + words(WordingStatusTable.noWeight) : address
   }
 
-  func state(of row: ClusterStatus.Row, on node: InputText) -> RichText {
-    let cell = row.nodes[node] ?? ClusterStatus.Cell(state: .unknown)
+  package func state(of row: ClusterStatus.Row, on node: InputText) -> RichText {
+    let cell = row.nodes[node] ?? .unknown
     // Untrusted text, so that Markdown escapes the asterisk.
     let mark = cell.isInferred ? "*" : ""
     let name = words.text(cell.state)
@@ -240,7 +240,7 @@ package struct StatusDocument {
   /// The reasons for the states; among several instances, each follows those that it applies to.
   private var reasons: [RichText] {
     let all = status.instances.flatMap { row in
-      row.cells.compactMap(\.cell.reason).map { (reason: $0, subject: row.subject.short) }
+      row.cells.compactMap(\.cell.reason?.message).map { (reason: $0, subject: row.subject.short) }
     }
     let named = all.grouped(by: \.reason).map {
       (text: wording.localized($0[0].reason), subjects: $0.map(\.subject).distinct)
@@ -289,12 +289,12 @@ package struct StatusDocument {
       wording.facts.input.hasRecords
     else { return [] }
     let addresses = wording.facts.nodes.flatMap(\.addresses)
-    let source = wording.facts.listCommand.source(addresses: addresses)
+    let source = wording.facts.api.source(addresses: addresses)
     return [words(WordingRegistry.suggestion(source: words.code(source)))]
   }
 
   /// Sentences that count the instances without a row.
-  var countNotes: [RichText] {
+  package var countNotes: [RichText] {
     var notes: [RichText] = []
     if status.otherCount > 0 {
       let message: WordingStatusTable =
@@ -335,14 +335,14 @@ package struct StatusDocument {
   }
 
   /// The cells under their redacted names, sorted by those.
-  func byShownName(_ cells: [InputText: ClusterStatus.Cell]) -> [(String, ClusterStatus.Cell)] {
+  package func byShownName(_ cells: [InputText: ClusterStatus.Cell]) -> [(String, ClusterStatus.Cell)] {
     cells.map { (words.text($0.key), $0.value) }.sorted { $0.0 < $1.0 }
   }
 
   /// The requests whose answers would settle the unknown cells.
-  func commands(for rows: [ClusterStatus.Row]) -> [InputText] {
+  package func commands(for rows: [ClusterStatus.Row]) -> [InputText] {
     wording.facts.registry != nil
-      ? [] : rows.flatMap(wording.facts.listCommands).distinct
+      ? [] : rows.flatMap(wording.facts.listRequests).map(\.command).distinct
   }
 
   private var commands: [InputText] { commands(for: status.instances) }

@@ -1,25 +1,25 @@
-import Primitives
+package import Primitives
 
 /// The answer of `status`: whether an expectation holds or, without one, whether nodes and consumers agree.
 package struct StatusVerdict: Sendable {
   private static let maxNames = 8
 
   let query: StatusQuery
-  let expectation: StatusExpectation?
+  package let expectation: StatusExpectation?
   package let outcome: StatusOutcome
   package let headline: Message
   /// True if nodes or consumers disagree about an instance, which may be one without a row.
-  private(set) var hasDisagreement = false
+  package private(set) var hasDisagreement = false
   /// Sentences about what is missing for an answer, or from the table.
   private(set) var doubts: [Message] = []
   /// The nodes and consumers that contradict the expectation.
-  private(set) var waitingFor: [InputText] = []
+  package private(set) var waitingFor: [InputText] = []
   /// The time since which the expected state has held everywhere.
-  private(set) var heldSince: Int64?
+  package private(set) var heldSince: Int64?
   /// True if `heldSince` is the time on the nodes, and some clients poll.
   private(set) var isPolled = false
   /// The time until which load balancers may still call an instance that nobody lists.
-  private(set) var callsUntil: Int64?
+  package private(set) var callsUntil: Int64?
 
   /// Checks `report.status`, which `query` selected, and words the result.
   package init(_ facts: Facts, _ query: StatusQuery, expecting expectation: StatusExpectation?) {
@@ -44,7 +44,7 @@ package struct StatusVerdict: Sendable {
       doubts += check.lags.prefix(Self.maxNames).map(\.text)
       doubts += check.wrongListings.prefix(Self.maxNames).map { Self.sentence(on: $0).message }
     }
-    doubts += facts.registry?.notes ?? []
+    doubts += facts.registry?.notes.map(\.message) ?? []
   }
 
   private static func headline(of conclusion: AgreementCheck.Conclusion, in facts: Facts)

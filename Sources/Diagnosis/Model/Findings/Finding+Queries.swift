@@ -20,7 +20,7 @@ extension Facts.Finding {
   var isOutage: Bool { isAboutCalls || isEmptyService }
 
   /// True for a setting or limitation that holds all the time, as opposed to something that happened.
-  var isStandingRisk: Bool {
+  package var isStandingRisk: Bool {
     switch knownRule {
     case .upgradeUnfinished, .switchChanged, .clusterRisk: true
     case .writeNotForwarded where variant == RuleVariant.delete.rawValue: false
@@ -40,7 +40,7 @@ extension Facts.Finding {
   /// True if the finding reports that several instances of one host left together.
   package var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
 
-  var isRaftError: Bool {
+  package var isRaftError: Bool {
     variant.hasPrefix("alipay-jraft.") || variant.hasPrefix("protocol-raft.")
   }
 
@@ -57,7 +57,7 @@ extension Facts.Finding {
 
   /// True if a problem of any node can bring it about; failed calls and services that were emptied on request have their
   /// own explanation.
-  var dependsOnCluster: Bool {
+  package var dependsOnCluster: Bool {
     if let calls { return calls.has(.nodeBehind) }
     if isEmptyService, nodes.operated != nil { return false }
     guard !hasOwnCause, disposition != .harmless else { return false }
@@ -91,7 +91,7 @@ extension Facts.Finding {
   package var isFromAnswers: Bool { matches(.listsDiffer) }
 
   /// The start of its latest occurrence, as far as that is known.
-  var latestStart: Int64 { (wasEmptyAgain ? lastEmptiedAt : recurredAt) ?? start }
+  package var latestStart: Int64 { (wasEmptyAgain ? lastEmptiedAt : recurredAt) ?? start }
 
   /// The start of the last period in which a service had no instance.
   package var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured[.emptyMs] ?? 0) } }

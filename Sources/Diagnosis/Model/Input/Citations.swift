@@ -68,7 +68,7 @@ extension Facts {
 
     /// Loads the records at these indices, in batches and in file order.
     /// - Complexity: one pass over each compressed file that holds one of them
-    func read(indices places: [Int]) -> [Evidence] {
+    package func read(indices places: [Int]) -> [Evidence] {
       var records = places.map(record)
       let refs = places.prefix { $0 < rows.count }.map { rows[$0].ref }
       var order = refs.indices.sorted {
@@ -98,7 +98,7 @@ extension Facts {
 
 extension Facts.Evidence {
   /// The evidence id for a 1-based record number, such as `e12`.
-  static func id(_ number: Int) -> String {
+  package static func id(_ number: Int) -> String {
     var (length, rest) = (2, number)
     while rest > 9 { (length, rest) = (length + 1, rest / 10) }
     return unsafe String(unsafeUninitializedCapacity: length) { text in
@@ -113,7 +113,7 @@ extension Facts.Evidence {
   }
 
   /// The number in an evidence id such as `e12`, or 0 for any other text.
-  static func number(_ id: String) -> Int {
+  package static func number(_ id: String) -> Int {
     id.first == "e" ? Int(UInt32(id.dropFirst()) ?? 0) : 0
   }
 

@@ -61,7 +61,7 @@ extension Facts {
   }
 
   /// The skipped files that have error lines, which rule out an all-clear.
-  var skippedWithErrors: [SkippedInput] { skipped.filter { $0.errorLines > 0 } }
+  package var skippedWithErrors: [SkippedInput] { skipped.filter { $0.errorLines > 0 } }
 
   /// Why a file was not read as a log.
   package enum SkipReason: String, Sendable, CaseIterable {
@@ -145,19 +145,19 @@ extension Facts {
   /// A summary of the answers of the members.
   package struct RegistrySummary: Sendable {
     /// The node name of each member, with the time since which it has not answered.
-    var members: [(node: InputText, silentSince: Int64?)] = []
+    package var members: [(node: InputText, silentSince: Int64?)] = []
     var instanceCount = 0
     /// What texts for people call the members whose name is a host name and a port.
     package var shortNames: [InputText: InputText] = [:]
     /// Sentences about what was left out of the read.
-    var notes: [Bilingual] = []
+    package var notes: [Bilingual] = []
 
-    var silentNodes: [InputText] { members.filter { $0.silentSince != nil }.map(\.node) }
+    package var silentNodes: [InputText] { members.filter { $0.silentSince != nil }.map(\.node) }
   }
 
 }
 
 extension Facts.Node {
   /// True if the node's clock correction is large enough for a reader to notice.
-  var isCorrected: Bool { (clock?.appliedMs ?? 0).magnitude >= 100 }
+  package var isCorrected: Bool { (clock?.appliedMs ?? 0).magnitude >= 100 }
 }

@@ -33,7 +33,7 @@ package enum InputKind: Sendable, Equatable {
   }
 
   /// Nil if the members were asked in place of reading logs.
-  var logs: Logs? {
+  package var logs: Logs? {
     switch self {
     case .answers: nil
     case .responses: .applications

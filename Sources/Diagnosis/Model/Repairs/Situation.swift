@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 extension Facts.UnresolvedIssue {
   /// What happened to a request or a service, in as much detail as its description and its remedy need.

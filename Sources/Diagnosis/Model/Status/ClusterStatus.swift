@@ -64,7 +64,7 @@ package struct ClusterStatus: Sendable {
   /// The names of all services, including those that the query left out.
   var serviceNames: Set<InputText> = []
   /// The node that has just restarted, according to the answers of the members.
-  var restartedNode: InputText?
+  package var restartedNode: InputText?
   /// True if the cluster has 1.x clients, which poll for the changes that no push brought them.
   package var hasPollingClients = false
   /// The logs with lines that were not understood.
@@ -107,9 +107,9 @@ package struct ClusterStatus: Sendable {
     /// True if the members answer that the service has no instance left to call.
     var wasLastInstance = false
     /// What repeated answers of the members say about a difference; nil if they show none or were not asked.
-    var comparison: Comparison?
+    package var comparison: Comparison?
 
-    enum Comparison {
+    package enum Comparison {
       /// The difference is too recent to count.
       case changing
       /// The members differ for good, if only in health or weight.
@@ -152,6 +152,8 @@ package struct ClusterStatus: Sendable {
     package var node: InputText?
     /// Why the state is unknown, or why it lags.
     package var reason: Reason?
+
+    package static let unknown = Cell(state: .unknown)
 
   }
 

@@ -1,11 +1,14 @@
+import Analysis
+import Detectors
+import Outputs
 import Primitives
 
 /// Describes a consumer's records in `trace`.
 ///
 /// Quoting them would not help: a list is one long line of JSON, and the address of a failed call is in its stack trace.
-package enum ConsumerTraceText {
+enum ConsumerTraceText {
   /// The description of a list change or failed call; nil for other events.
-  package static func of(_ event: Event, _ names: SymbolTable) -> Message? {
+  static func of(_ event: Event, _ names: SymbolTable) -> Message? {
     switch event.kind {
     case .consumerAdded, .consumerChanged, .consumerDropped:
       let listed =
@@ -26,7 +29,7 @@ package enum ConsumerTraceText {
   }
 
   /// The description of one of these calls, whose instance must be known.
-  package static func of(_ calls: FailedCalls, _ names: SymbolTable) -> Message {
+  static func of(_ calls: FailedCalls, _ names: SymbolTable) -> Message {
     text(
       calls.isInferred ? WordingConsumer.inferredCall : WordingConsumer.callToService,
       calls.instance, names)

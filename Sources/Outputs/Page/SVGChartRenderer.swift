@@ -45,7 +45,7 @@ enum SVGChartRenderer {
     if case let more = services.dropFirst(maxOpenServices), !more.isEmpty {
       rest =
         folded(
-          words(WordingImpactTable.others(count: more.count)),
+          words(WordingPicture.otherServices(count: more.count)),
           frame(picture.ticks, time, more.joined())) + rest
     }
     return frame(picture.ticks, time, nodes + rows[..<open].joined())
@@ -148,7 +148,7 @@ enum SVGChartRenderer {
     let rows = picture.rows.map { row in
       item("<b>\(Escaping.html(row.address))</b> \(Escaping.html(row.service))", row.strips)
     }
-    let nodes = item("<b>\(html(words(WordingHeading.nodes)))</b>", picture.nodes)
+    let nodes = item("<b>\(html(words(WordingPicture.nodes)))</b>", picture.nodes)
     return "<details class=\"words\"><summary>\(html(words(WordingPicture.inWords)))</summary>\n"
       + "<ul class=\"told\">\n\(nodes)\(rows.joined())</ul></details>\n"
   }

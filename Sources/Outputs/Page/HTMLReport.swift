@@ -148,7 +148,7 @@ package enum HTMLReport {
         let more = words(WordingPage.more(count: items.count - BodyWriter.openItems))
         inner += folded("more", more, items.dropFirst(BodyWriter.openItems).joined())
       }
-      let rest = card.leftOut > 0 ? words(WordingNote.capped(count: card.leftOut)) : ""
+      let rest = card.leftOut > 0 ? words(WordingPage.capped(count: card.leftOut)) : ""
       let footnote = [rest, card.footnote].joined(separator: " ")
       return "<article class=\"\(tone)\"><p>\(html(card.says))</p>\n\(inner)"
         + (footnote.isEmpty ? "" : "<p class=\"dim\">\(html(footnote))</p>") + "</article>\n"

@@ -21,7 +21,7 @@ struct PageBuilder: SectionBuilder {
       tone: bandTone(answer.verdict),
       notes: postMortem.closing + [.paragraph(answer.header + ScopeNotes(wording).clockNote())]
         + postMortem.caveats,
-      wording: members() + ActivitySection(wording).build())
+      sections: members() + ActivitySection(wording).build())
     if !wording.incidents.isEmpty {
       page.title = .strong(answer.verdict.headline)
       page.headline = postMortem.title
@@ -36,15 +36,15 @@ struct PageBuilder: SectionBuilder {
     for (title, cards, tone) in [
       (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
     ] where !cards.isEmpty {
-      page.wording.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
+      page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
     }
-    page.wording +=
+    page.sections +=
       incidents(postMortem) + InstanceTable(wording).build()
-      + HTMLPage.wording(KnownProblemsSection(wording).blocks())
+      + HTMLPage.sections(KnownProblemsSection(wording).blocks())
     for case .part(let title, _, let blocks) in Appendix(wording).parts {
-      page.wording.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
+      page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
     }
-    page.wording += HTMLPage.wording(
+    page.sections += HTMLPage.sections(
       EvidenceSection(wording).evidence(citedBy: page.blocks), areOpen: false)
     return page
   }
@@ -87,7 +87,7 @@ struct PageBuilder: SectionBuilder {
     guard wording.incidents.count > 1 else {
       var blocks = main.parts(level: 2, detail)
       blocks.insert(.paragraph(main.facts), at: 1)
-      return HTMLPage.wording(blocks)
+      return HTMLPage.sections(blocks)
     }
     let parts = postMortem.chapters.map {
       HTMLPage.Section(

@@ -1,13 +1,13 @@
 /// Shortens English or Chinese text at its full stops.
-enum Sentences {
+package enum Sentences {
   /// Splits the text after each full stop; the dots of an address or a setting are none.
-  static func split(_ text: String) -> [String] {
+  package static func split(_ text: String) -> [String] {
     let scalars = Array(text.unicodeScalars)
     return ranges(in: scalars).map { String(String.UnicodeScalarView(scalars[$0])) }
   }
 
   /// Splits the text in the same way, and keeps its formatting.
-  static func split(formatted text: RichText) -> [RichText] {
+  package static func split(formatted text: RichText) -> [RichText] {
     ranges(in: Array(text.plainText.unicodeScalars)).map(text.slice)
   }
 
@@ -27,7 +27,7 @@ enum Sentences {
     return sentences
   }
 
-  static func withoutStop(_ sentence: String) -> String {
+  package static func withoutStop(_ sentence: String) -> String {
     sentence.last == "." || sentence.last == "。" ? String(sentence.dropLast()) : sentence
   }
 }

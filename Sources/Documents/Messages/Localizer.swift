@@ -1,17 +1,17 @@
-import Primitives
+package import Primitives
 
 /// Turns messages and input text into redacted text in one language.
-struct Localizer {
-  let language: Language
-  let redactor: Redactor
+package struct Localizer {
+  package let language: Language
+  package let redactor: Redactor
 
   /// What to call the members whose name is their whole address.
   let shortNames: [InputText: InputText]
-  /// True if the texts are about a standalone server.
-  let isStandalone: Bool
+  /// The templates that read differently for these servers, and their replacements.
+  private let variants: [Bilingual: Bilingual]
 
-  init(_ redactor: Redactor, shortNames: [InputText: InputText] = [:], isStandalone: Bool = false) {
-    self.isStandalone = isStandalone
+  package init(_ redactor: Redactor, shortNames: [InputText: InputText] = [:], variants: [Bilingual: Bilingual] = [:]) {
+    self.variants = variants
     // A mask would not recognise a part of a host name.
     self.shortNames = redactor.options.mask == nil ? shortNames : [:]
     language = redactor.options.language
@@ -19,19 +19,19 @@ struct Localizer {
   }
 
   /// The plain text, redacted as a whole; the other language stands in if this one has none.
-  func text(_ value: some MessageArgument) -> String {
-    var message = value.message.worded(isStandalone: isStandalone)
+  package func text(_ value: some MessageArgument) -> String {
+    var message = value.message.replacing(templates: variants)
     if !shortNames.isEmpty { message = message.renaming(shortNames) }
     let text = message.text(in: language)
     return redactor(text.isEmpty ? message.text(in: language == .en ? .zh : .en) : text)
   }
 
   /// A name or command that is shown verbatim as code.
-  func code(_ input: InputText) -> RichText { .code(redactor(input)) }
+  package func code(_ input: InputText) -> RichText { .code(redactor(input)) }
 
   /// The text with the formatting of its template and arguments.
-  func callAsFunction(_ value: some MessageArgument) -> RichText {
-    let message = value.message.worded(isStandalone: isStandalone)
+  package func callAsFunction(_ value: some MessageArgument) -> RichText {
+    let message = value.message.replacing(templates: variants)
     switch message.content {
     case .rich(let text): return text
     case .number(let number): return "\(number)"
@@ -49,10 +49,10 @@ struct Localizer {
   }
 
   /// The plain text for the middle of a sentence.
-  func clause(_ message: Message) -> RichText { clause(text(message), of: message) }
+  package func clause(_ message: Message) -> RichText { clause(text(message), of: message) }
 
   /// Each sentence of the message as plain text for the middle of another, without its full stop.
-  func clauses(of message: Message) -> [RichText] {
+  package func clauses(of message: Message) -> [RichText] {
     Sentences.split(text(message)).map { clause(Sentences.withoutStop($0), of: message) }
   }
 
@@ -75,19 +75,19 @@ struct Localizer {
   }
 
   /// The separator between parts of a sentence.
-  var comma: RichText { language == .zh ? "，" : ", " }
+  package var comma: RichText { language == .zh ? "，" : ", " }
   /// The separator between two independent clauses.
-  var semicolon: RichText { language == .zh ? "，" : "; " }
+  package var semicolon: RichText { language == .zh ? "，" : "; " }
   /// The separator between list items that are clauses.
-  var itemSemicolon: RichText { language == .zh ? "；" : "; " }
+  package var itemSemicolon: RichText { language == .zh ? "；" : "; " }
   /// The separator between list items.
-  var listComma: RichText { language == .zh ? "、" : ", " }
+  package var listComma: RichText { language == .zh ? "、" : ", " }
   /// The separator between a label and its value.
-  var colon: RichText { language == .zh ? "：" : ": " }
+  package var colon: RichText { language == .zh ? "：" : ": " }
   /// A colon without a trailing space.
-  var closingColon: RichText { language == .zh ? "：" : ":" }
+  package var closingColon: RichText { language == .zh ? "：" : ":" }
   /// The full stop that ends a sentence.
-  var stop: RichText { language == .zh ? "。" : "." }
+  package var stop: RichText { language == .zh ? "。" : "." }
   /// The separator between sentences.
-  var gap: RichText { language == .zh ? "" : " " }
+  package var gap: RichText { language == .zh ? "" : " " }
 }

@@ -288,11 +288,11 @@ extension JSONWriter {
 
 
   /// Writes the counts as an object sorted by key.
-  mutating func counts(_ name: String, _ counts: [String: some BinaryInteger]) {
+  package mutating func counts(_ name: String, _ counts: [String: some BinaryInteger]) {
     self.counts(name, pairs: counts.map { ($0, $1) })
   }
 
-  mutating func counts(_ name: String, pairs: [(key: String, count: some BinaryInteger)]) {
+  package mutating func counts(_ name: String, pairs: [(key: String, count: some BinaryInteger)]) {
     object(name) { json in
       for (key, count) in pairs.sorted(by: { $0.key < $1.key }) { json.member(key, count) }
     }
@@ -325,7 +325,7 @@ extension JSONWriter {
     }
   }
 
-  mutating func list<Element>(
+  package mutating func list<Element>(
     _ name: String, _ elements: [Element], _ body: (inout JSONWriter, Element) -> Void
   ) {
     key(name)
