@@ -115,7 +115,7 @@ package struct ChangeTracker {
   {
     let old = entries.values.filter(isCandidate).sorted { $0.id < $1.id }
     let matching = Matching(
-      old: old.map { Matching.Item(ids: Array($0.members.keys)) },
+      old: old.map { Matching.Item(ids: Array($0.members.keys), leadID: $0.lead?.id) },
       new: items.map { Matching.Item(ids: $0.memberIDs) }, merges: Item.merges
     ) { old[$0].lead.map(items[$1].absorbs) ?? false }
     return (matching.earlier.map { $0.map { old[$0] } }, matching.missing.map { old[$0] })

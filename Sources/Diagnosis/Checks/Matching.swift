@@ -8,9 +8,11 @@ package struct Matching {
     package var ids: [String]
     /// Only items of one group are compared for likeness.
     package var group: AnyHashable = 0
+    /// The id of the part that gives an old item its name, if that is known.
+    package var leadID: String?
 
-    package init(ids: [String], group: AnyHashable = 0) {
-      (self.ids, self.group) = (ids, group)
+    package init(ids: [String], group: AnyHashable = 0, leadID: String? = nil) {
+      (self.ids, self.group, self.leadID) = (ids, group, leadID)
     }
   }
 
@@ -19,7 +21,7 @@ package struct Matching {
   /// The indices of the old items that nothing continues.
   package private(set) var missing: [Int] = []
 
-  /// A split item is continued by its first part, and with `merges` a new item can continue several old ones.
+  /// A split item is continued by one of its parts, and with `merges` a new item can continue several old ones.
   package init(
     old: [Item], new: [Item], merges: Bool = false,
     isAlike: (_ old: Int, _ new: Int) -> Bool = { _, _ in true }
@@ -27,7 +29,17 @@ package struct Matching {
     let owners = Dictionary(
       firstOf: old.indices.flatMap { index in old[index].ids.map { ($0, index) } })
     var unclaimed = Set(old.indices)
-    earlier = new.map { $0.ids.compactMap { owners[$0].flatMap { unclaimed.remove($0) } } }
+    let holders = Dictionary(
+      firstOf: new.indices.flatMap { index in new[index].ids.map { ($0, index) } })
+    let heirs = old.indices.map { index in
+      Self.heir(of: old[index]) { id in owners[id] == index ? holders[id] : nil }
+    }
+    earlier = new.indices.map { index in
+      new[index].ids.compactMap { id in
+        guard let owner = owners[id], heirs[owner] == index else { return nil }
+        return unclaimed.remove(owner)
+      }
+    }
     guard !unclaimed.isEmpty else { return }
     // In reverse, so that removing the first candidate is cheap.
     var candidates = Dictionary(
@@ -43,5 +55,15 @@ package struct Matching {
       }
       earlier[successor].append(index)
     }
+  }
+
+  /// The index of the new item that has the lead of `item`, or else of the first that has the most of its ids.
+  ///
+  /// Sharing an id is not enough. If a finding moves from one incident to another, the second would continue both,
+  /// and the first would be announced as new again.
+  private static func heir(of item: Item, holder: (_ id: String) -> Int?) -> Int? {
+    if let leader = item.leadID.flatMap(holder) { return leader }
+    let shares = item.ids.compactMap(holder).sorted().grouped { $0 }
+    return shares.max { $0.count < $1.count }?.first
   }
 }

@@ -237,6 +237,17 @@ extension LiveRun {
   /// The namespaces that the logs read so far name.
   package var namespaces: Set<String> { analyzer.clusterState.names.namespaces }
 
+  /// The newest timestamp (UTC, ms) read from each node, by its name; a node's clock is not corrected.
+  package var newestTimestamps: [String: Int64] {
+    var newest: [String: Int64] = [:]
+    for source in sources where source.newest != Record.noTimestamp && isAnalysed(source) {
+      guard let zone = analyzer.ahead(source.run.node)?.zone else { continue }
+      let name = nodeNames[Int(source.run.node.rawValue)]
+      newest[name] = max(newest[name, default: .min], source.newest - zone)
+    }
+    return newest
+  }
+
   package var judgedCount: Int { analyzer.events }
 
   /// The time (UTC, ms) up to which all records have been analysed.

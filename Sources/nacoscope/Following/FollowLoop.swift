@@ -55,6 +55,7 @@ struct FollowLoop: ~Copyable {
   /// The number of reads of the registry at the last check, the hash of their result, and whether any had an answer.
   private var answers = (readCount: 0, fingerprint: 0, hasAny: false)
   private var hasCheckedNodeNames = false
+  private var progress: ProgressLines?
   private(set) var isOver = false
 
   private static let position = "told-position/1"
@@ -74,6 +75,7 @@ struct FollowLoop: ~Copyable {
     self.options = options
     self.session = session
     connectionReporter = ConnectionReporter(session)
+    progress = ProgressLines(options, session.processEnvironment)
     var plan = plan
     notice = SystemdNotifier(session.processEnvironment.environment)
     state = try options.stateDirectory.map { directory throws(UsageError) in
@@ -117,11 +119,14 @@ struct FollowLoop: ~Copyable {
   }
 
   /// Replaces the list of known issues to suppress.
-  mutating func setKnownIssues(_ entries: [Facts.KnownIssue]) { known.entries = entries }
-
-  /// Makes the next step report, however recently the last one did.
-  mutating func requestReport() {
+  mutating func setKnownIssues(_ entries: [Facts.KnownIssue]) {
+    known.entries = entries
     reported = nil
+  }
+
+  /// Makes the next step report any changes and update the `-o` files, however recently the last one did.
+  mutating func requestReport() {
+    isDirty = true
     outline.reset()
     reports.reset()
     files.reset()
@@ -228,7 +233,9 @@ struct FollowLoop: ~Copyable {
     let isNews = present.hash != reported || hasPendingChanges
     let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
     guard isNews || isDirty && showsAll || isAwaited || canForget else {
-      return save(now, isNews: false)
+      save(now, isNews: false)
+      progress?.print(live.run.newestTimestamps)
+      return
     }
     guard canForget || reports.isDue(now, urgent: isNews) else { return }
     reports.begin(MonotonicClock.milliseconds)
@@ -263,6 +270,7 @@ struct FollowLoop: ~Copyable {
     if showsAll, !isReused { unpublished = (analyzed, live.run.finishedResults) }
     if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(analyzed) }
     hasLeftovers = true
+    progress?.print(live.run.newestTimestamps)
   }
 
   /// Warns once about each rejected input and incomplete copy or answer, whose lack of findings would look like a healthy cluster.

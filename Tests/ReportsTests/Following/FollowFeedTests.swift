@@ -519,6 +519,40 @@ struct FollowFeedTests {
     #expect(run.alerts.map(\.finding.id) == ["d-1", "d-1", "all-clear", "f-late"])
   }
 
+  @Test(
+    "an incident is not announced again when another takes over one of its findings",
+    arguments: [0, 1], [false, true])
+  func movedFinding(from source: Int, isRestarted: Bool) {
+    var run = Scenario()
+    run.cut(at: 10)
+    run.cut("d-2", at: 20)
+    (run.report.nodeProblems[1].kind, run.report.nodeProblems[1].title) = (.oldMode, .init("1.x"))
+    run.report.nodeProblems[1].findings = ["f-d-2"]
+    run.report.findings.append(Scenario.finding("f-moved", .syncMissing, at: 25, ip: "10.0.0.1"))
+    run.report.nodeProblems[source].findings.append("f-moved")
+    #expect(run.step(60).count == 2)
+    if isRestarted { run.feed = FollowFeed(.current(run.feed.encoded)) }
+    run.report.nodeProblems[source].findings.removeLast()
+    run.report.nodeProblems[1 - source].findings.append("f-moved")
+    let lines = run.step(62) + run.step(130)
+    #expect(lines.isEmpty, "\(lines)")
+    run.heal(at: 140)
+    #expect(run.step(400).count == 2)
+    #expect(run.alerts.map(\.finding.id).sorted() == ["d-1", "d-1", "d-2", "d-2"])
+  }
+
+  @Test("a split item is continued by the part with its lead, or else by the largest")
+  func splitItem() {
+    func earlier(leadID: String?) -> [[Int]] {
+      let parts = [["a"], ["b", "c"], ["d"]].map { Matching.Item(ids: $0) }
+      let whole = Matching.Item(ids: ["a", "b", "c", "d"], leadID: leadID)
+      return Matching(old: [whole], new: parts, merges: true).earlier
+    }
+    #expect(earlier(leadID: "d") == [[], [], [0]])
+    #expect(earlier(leadID: "gone") == [[], [0], []])
+    #expect(earlier(leadID: nil) == [[], [0], []])
+  }
+
   @Test("an error that comes back is a new incident") func recurringError() {
     var run = Scenario()
     var error = Scenario.finding("e-1", .loggedError, at: 10)

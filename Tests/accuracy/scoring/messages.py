@@ -14,7 +14,7 @@ from itertools import groupby
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from .logs import GC_STAMP
+from .logs import GC_STAMP, epoch_ms
 from .replay import EXIT_TIMEOUT_SECONDS, Record, prepare
 from .suite import Context, Options, Result
 from .tool import ToolError
@@ -22,7 +22,7 @@ from .truth.capture import Capture
 
 # The first line of a message: its time, severity and label.
 HEADLINE = re.compile(r"^\S+ +(INFO|NOTICE|WARNING|CRITICAL) +(taken back|\w+).*", re.M)
-NEWEST_LINE = re.compile(rb"^nacoscope_log_newest_seconds\{(.*)\} (\S+)$", re.M)
+PROGRESS_LINE = re.compile(r"^(\S+): read up to (\S+Z)\n", re.M)
 # The first report needs some lines of each node.
 HEAD_START_SECONDS = 30
 POLL_SECONDS = 0.01
@@ -88,9 +88,10 @@ def play_timed(
 
 
 class SteppedFollower:
-    """A run of `follow` on the node folders in `work`, whose metrics show how far it has read.
+    """A run of `follow` on the node folders in `work`, which prints how far it has read.
 
-    The times of the nodes in `ahead` do not show that, because their clocks jump.
+    The times of the nodes in `ahead` do not show that, because their clocks jump. Without `-o` in
+    `extra`, `follow` builds a report only when it notices a change, as it does for most users.
     """
 
     def __init__(
@@ -98,12 +99,13 @@ class SteppedFollower:
     ):
         self._ahead = ahead
         self._output, self._errors = work / "follow.out", work / "follow.err"
-        self._metrics = work / "live.prom"
         self._returned_bytes = 0
+        self._parsed_error_bytes = 0
+        self._newest_seconds: dict[str, int] = {}
         command = [
             *(str(context.tool), "follow"),
             *(f"{node.name}={node}" for node in sorted(work.glob("node*"))),
-            *("-o", str(self._metrics), "--lang", "en", "--fail-on", "never"),
+            *("-v", "--lang", "en", "--fail-on", "never"),
             *extra,
         ]
         with self._output.open("wb") as output, self._errors.open("wb") as errors:
@@ -129,8 +131,9 @@ class SteppedFollower:
                 raise self._failure(f"did not report on the lines up to {newest}")
             if may_be_held and now - began > HELD_REPORT_SECONDS:
                 return
-            # A request can be answered just before the new lines are noticed.
-            if now - requested > REPEAT_REQUEST_SECONDS and self._metrics.exists():
+            # A request can be answered just before the new lines are noticed. Until the program has
+            # printed its progress, it may have no handler for the signal.
+            if now - requested > REPEAT_REQUEST_SECONDS and self._newest_seconds:
                 self._process.send_signal(signal.SIGHUP)
                 requested = now
             time.sleep(POLL_SECONDS)
@@ -151,13 +154,15 @@ class SteppedFollower:
         self._process.kill()
         self._process.wait()
 
-    def _newest_read(self) -> float:
-        text = self._metrics.read_bytes() if self._metrics.exists() else b""
-        times = (
-            float(seconds)
-            for labels, seconds in NEWEST_LINE.findall(text)
-            if not any(f'"{node}"'.encode() in labels for node in self._ahead)
-        )
+    def _newest_read(self) -> int:
+        with self._errors.open("rb") as errors:
+            errors.seek(self._parsed_error_bytes)
+            data = errors.read()
+        lines = data[: data.rfind(b"\n") + 1]
+        self._parsed_error_bytes += len(lines)
+        for node, stamp in PROGRESS_LINE.findall(lines.decode(errors="replace")):
+            self._newest_seconds[node] = epoch_ms(stamp) // 1000
+        times = (second for node, second in self._newest_seconds.items() if node not in self._ahead)
         return max(times, default=0)
 
     def _failure(self, problem: str) -> ToolError:
