@@ -1,7 +1,7 @@
 import Detectors
 import Input
 import Primitives
-internal import Reports
+internal import Outputs
 
 /// The alerts to send to Alertmanager.
 ///

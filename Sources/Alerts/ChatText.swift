@@ -1,6 +1,6 @@
 import Detectors
 package import Primitives
-internal import Reports
+internal import Outputs
 
 /// A chat summary of many changes: counts by severity, then a few examples, worst first.
 ///

@@ -1,3 +1,4 @@
+import JSON
 import Outputs
 
 enum DeliveryOutcome: Sendable, Equatable {

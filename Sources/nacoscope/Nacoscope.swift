@@ -236,9 +236,9 @@ struct FollowSession {
   /// Returns true once for each request to reload the patterns.
   var shouldReload: () -> Bool = { false }
   /// Receives a report before its changes are printed, for its time zone and summaries, and nil afterwards.
-  var setReport: (Facts?) -> Void = { _ in }
+  var setReport: (Diagnosis?) -> Void = { _ in }
   /// Alerts the receivers that a connection is lost or, if the finding is healed, back.
-  var alertConnection: (Facts.Finding) -> Void = { _ in }
+  var alertConnection: (Facts.Finding, ProblemTexts) -> Void = { _, _ in }
   var dates: DateLines?
   /// Sends alerts; nil without `--alert`.
   var alarm: FollowAlerts?

@@ -218,7 +218,7 @@ class PipelineEngine: AnalysisEngine {
           _ = emit(made)
         }
       } catch {
-        problems.append(Facts.InputProblem(InputText(error.source), error.words))
+        problems.append(Facts.InputProblem(InputText(error.source), .error(error.words)))
       }
     }
     return problems

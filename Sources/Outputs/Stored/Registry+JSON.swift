@@ -1,6 +1,6 @@
 import JSON
 import Primitives
-import Input
+package import Input
 
 // The format `nacoscope.registry/1`, in which `collect` stores answers and `follow` its open differences.
 extension Registry {
@@ -69,7 +69,7 @@ extension Registry {
   }
 
   /// Reads a stored file; nil if it is unreadable or incomplete.
-  init?(file: Path) {
+  package init?(file: Path) {
     guard let bytes = try? TextFileReader.bytes(of: file, Self.maxBytes) else { return nil }
     self.init(json: bytes)
   }

@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import JSON
 import Primitives
 import Outputs
 

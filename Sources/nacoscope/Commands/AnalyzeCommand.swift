@@ -114,7 +114,7 @@ enum FollowCommand {
       reportChange: { one in
         guard
           !options.writesJSONLines
-            || offer(writing.rendering.line(one.finding, one.finding.texts, one.change, one.evidence))
+            || offer(writing.rendering.line(one))
         else { return false }
         alarm?.enqueue(one, writing.rendering)
         return true
@@ -136,7 +136,7 @@ enum FollowCommand {
         processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed()
       },
       shouldReload: processEnvironment.reloads, setReport: { writing.rendering.setReport($0) },
-      alertConnection: { alarm?.enqueue(connection: $0, writing.rendering) },
+      alertConnection: { alarm?.enqueue(connection: $0, $1, writing.rendering) },
       dates: dates, alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {
       processEnvironment.printMessage(RunWords.stoppedEarly)

@@ -35,7 +35,7 @@ enum EventsCommand {
       if count == 0 { printActiveFilters(options, events, processEnvironment) }
       printRoutineCounts(outcome, processEnvironment)
     }
-    return isWritten ? ExitStatus(of: outcome.report, failOn: nil) : .incomplete
+    return isWritten ? ExitStatus(reading: outcome.report) : .incomplete
   }
 
   private static func printActiveFilters(

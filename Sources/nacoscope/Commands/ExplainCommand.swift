@@ -35,14 +35,14 @@ enum TraceCommand {
     let what: [InputText] =
       [InputText(options.subject ?? "")] + options.filters.map { "\($0.option) \($0.value)" }
     let answer = options.subject.map { InputText($0) }.flatMap {
-      trace.report.mentions($0) ? trace.report.about($0) : nil
+      trace.report.mentions($0) ? Diagnosis(trace.report).about($0) : nil
     }
     let complete = writing.write { rendering, output in
       rendering.table(trace, answer, of: what.joined(separator: " "), for: output)
     }
     if options.verbosity != .quiet { processEnvironment.suggest(trace.similarNames) }
     // Only unreadable input affects the exit status of `trace`; findings do not.
-    return complete ? ExitStatus(of: trace.report, failOn: nil) : .incomplete
+    return complete ? ExitStatus(reading: trace.report) : .incomplete
   }
 }
 

@@ -39,7 +39,7 @@ struct FleetReader {
         paths.count == 1 && shown(paths[0]) == paths[0]
         ? first.commonDirectoryName : Path(shown(paths[0])).lastComponent.text
       fleet.add(
-        first, name: InputText(PackedFormat.stem(of: name ?? paths[0])),
+        StoredReport(first), name: InputText(PackedFormat.stem(of: name ?? paths[0])),
         source: InputText(shown(paths.joined(separator: " "))))
     }
   }
@@ -97,7 +97,7 @@ struct FleetReader {
     do throws(ReportDecoder.Failure) {
       let report = try ReportDecoder.outline(bytes)
       fleet.add(
-        report, name: report.cluster ?? InputText(name ?? report.commonDirectoryName ?? source),
+        report, name: report.facts.cluster ?? InputText(name ?? report.facts.commonDirectoryName ?? source),
         source: InputText(source)
       )
     } catch {

@@ -1,5 +1,6 @@
 import Arguments
 import Input
+import JSON
 import Primitives
 import Outputs
 import Synchronization

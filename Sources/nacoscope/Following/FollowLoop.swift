@@ -244,31 +244,32 @@ struct FollowLoop: ~Copyable {
     if !isUnchanged { awaitedReport = nil }
     let isReused = awaitedReport != nil
     let analyzed = awaitedReport ?? live.report(reusing: present)
-    let (whole, report) = known.partition(analyzed)
+    let (whole, diagnosis) = known.partition(analyzed)
+    let report = diagnosis.facts
     isDirty = now - live.lastGrowth < LiveSession.idleMs
     reported = present.hash
     reportedEventCount = analyzedEventCount
     if live.run.nodeCount > 0 { checkNodeNames() }
-    warnOfRejectedInput(in: whole)
-    connectionReporter.recordOutages(in: whole)
+    warnOfRejectedInput(in: whole.facts)
+    connectionReporter.recordOutages(in: whole.facts)
     adoptPast(beside: report)
     let moment = moment(of: report, reached: live.run.reached)
-    reporter.summarizePast(report, at: moment)
-    let tasks = state == nil ? nil : report.tasks
+    reporter.summarizePast(diagnosis, at: moment)
+    
     // The findings that the previous run reported are known only after its logs have been reread.
     if live.run.isPastCheckpoint {
       hasPendingChanges = reporter.reportChanges(
-        report, tasks: tasks, known: known.present, at: moment)
+        diagnosis, known: known.present, at: moment)
     }
     if !lacksNode { begins = LogStartTimes(report) }
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
-    if let tasks, let end = report.span.to {
+    if let end = report.span.to {
       openAgeMs =
-        end - (tasks.compactMap { $0.asFinding(among: report.findings).interval.from }.min() ?? end)
+        end - (diagnosis.tasks.compactMap { $0.asFinding(among: []).interval.from }.min() ?? end)
     }
     save(now, isNews: reporter.isChanged)
     if showsAll, !isReused { unpublished = (analyzed, live.run.finishedResults) }
-    if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(analyzed) }
+    if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(whole) }
     hasLeftovers = true
     progress?.print(live.run.newestTimestamps)
   }
@@ -349,19 +350,20 @@ struct FollowLoop: ~Copyable {
     }
     let reached = live.run.reached
     let recent = live.finish()
-    let report = known.partition(recent).reported
+    let diagnosis = known.partition(recent).reported
+    let report = diagnosis.facts
     checkNodeNames()
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {
       hasPendingChanges = reporter.reportChanges(
-        report, tasks: nil, known: known.present, at: moment)
+        diagnosis, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
       if !lacksNode {
         begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)
       }
     }
-    reporter.printSummary(of: report, at: moment)
+    reporter.printSummary(of: diagnosis, at: moment)
     write()
     withExtendedLifetime(state) { session.alarm?.finish() }
     return known.matched(live.run.finishedResults.completing(recent))

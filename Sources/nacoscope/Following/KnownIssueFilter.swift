@@ -32,9 +32,9 @@ struct KnownIssueFilter {
     return whole
   }
 
-  mutating func partition(_ report: Facts) -> (whole: Facts, reported: Facts) {
-    let whole = matched(report)
-    present = Set(whole.known.flatMap(\.matches))
+  mutating func partition(_ report: Facts) -> (whole: Diagnosis, reported: Diagnosis) {
+    let whole = Diagnosis(matched(report))
+    present = Set(whole.facts.known.flatMap(\.matches))
     return (whole, whole.withoutKnown)
   }
 

@@ -231,7 +231,7 @@ final class LiveSession {
       }
       guard let reason = source.failure else { continue }
       let words = InputError(source.address, .notFetched(reason)).words
-      report.inputProblems.append(Facts.InputProblem(InputText(source.address), words))
+      report.inputProblems.append(Facts.InputProblem(InputText(source.address), .error(words)))
     }
     let gone = Set(mirrors?.sources.map(\.node) ?? []).subtracting(connections.map(\.node))
     report.disconnectedNodes = gone.union(disconnected.map(\.node)).sorted().map { InputText($0) }
@@ -240,7 +240,7 @@ final class LiveSession {
       report.inputProblems.removeAll { $0.source == InputText(connection.address) }
       report.unreadNodes.removeAll { $0.node == InputText(connection.node) }
       let message = connection.problem(in: report)
-      report.inputProblems.insert(Facts.InputProblem(InputText(connection.node), message), at: 0)
+      report.inputProblems.insert(Facts.InputProblem(InputText(connection.node), .error(message)), at: 0)
     }
     return report
   }

@@ -87,9 +87,9 @@ struct WaitLoop {
       notWrittenFor: Self.maxIdleMs, wall: WallClock.milliseconds
     )
     .filter { node in !live.disconnected.contains { $0.node == node } }
-    .map { Facts.InputProblem(InputText($0), message) }
+    .map { Facts.InputProblem(InputText($0), .error(message)) }
     report.inputProblems += live.run.plan.streams.all.filter(\.isCatchingUp)
-      .map { Facts.InputProblem(InputText($0.source.path), StatusWords.oldLinesArriving) }
+      .map { Facts.InputProblem(InputText($0.source.path), .error(StatusWords.oldLinesArriving)) }
     return report
   }
 }

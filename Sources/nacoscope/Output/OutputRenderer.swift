@@ -35,28 +35,27 @@ struct OutputRenderer {
   func options(for output: String?) -> RenderOptions { output == nil ? stdoutOptions : options }
 
   /// Sets the report whose changes follow; nil releases it.
-  mutating func setReport(_ report: Facts?) {
-    if let report { zones.nodes = report.nodes }
-    summaries = report.map { AlertSummaries($0, options) }
+  mutating func setReport(_ diagnosis: Diagnosis?) {
+    if let diagnosis { zones.nodes = diagnosis.facts.nodes }
+    summaries = diagnosis.map { AlertSummaries($0, options) }
   }
 
   /// One change of a finding as a JSON line.
-  func line(
-    _ finding: Facts.Finding, _ change: FindingChange, _ evidence: [Facts.Evidence]
-  ) -> String {
-    FindingChangeJSON.line(
-      finding, change, evidence, summary: summaries?.summary(for: finding.id), options)
+  func line(_ message: FindingFeed.Message) -> String {
+    let finding = message.finding
+    return FindingChangeJSON.line(
+      finding, finding.texts, message.change, message.evidence, summary: summaries?.summary(for: finding.id), options)
   }
 
   /// Converts a change of a finding to an alert.
   func alert(
-    _ finding: Facts.Finding, _ change: FindingChange, _ evidence: [Facts.Evidence],
+    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange, _ evidence: [Facts.Evidence],
     withLine: Bool
   ) -> AlertChange {
     let summary = summaries?.summary(for: finding.id)
     let line =
-      withLine ? FindingChangeJSON.line(finding, change, evidence, summary: summary, options) : ""
-    var alert = AlertChange(finding, change, line: Array(line.utf8), Redactor(options))
+      withLine ? FindingChangeJSON.line(finding, texts, change, evidence, summary: summary, options) : ""
+    var alert = AlertChange(finding, texts, change, line: Array(line.utf8), Redactor(options))
     alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
     alert.summary = summary
     return alert
@@ -65,7 +64,7 @@ struct OutputRenderer {
   /// Renders the output of `trace`: the short answer about the subject, followed by the table.
   /// - Complexity: O(rows)
   func table(
-    _ trace: TraceResult, _ answer: Facts?, of what: InputText, for output: OutputDestination
+    _ trace: TraceResult, _ answer: Diagnosis?, of what: InputText, for output: OutputDestination
   ) -> [UInt8] {
     let text = TraceReport.render(
       trace.rows, trace.timelines, of: trace.report, answer: answer, what: what,
@@ -85,8 +84,8 @@ struct OutputRenderer {
 
 extension OutputRenderer {
   /// Lets the short answer say why the exit status is 1.
-  mutating func explainExitStatus(of report: Facts, _ given: Options) {
-    options.exitsWithFindings = ExitStatus(of: report, given) == .findings
+  mutating func explainExitStatus(of diagnosis: Diagnosis, _ given: Options) {
+    options.exitsWithFindings = ExitStatus(of: diagnosis, given) == .findings
     stdoutOptions.exitsWithFindings = options.exitsWithFindings
   }
 }

@@ -56,15 +56,15 @@ enum ReportFormat: String, Sendable, CaseIterable {
 
   /// Renders the report in chunks, stopping when `write` returns false.
   /// - Complexity: O(size of the report)
-  func render(_ report: Facts, _ options: RenderOptions, to write: ([UInt8]) -> Bool) {
+  func render(_ diagnosis: Diagnosis, _ options: RenderOptions, to write: ([UInt8]) -> Bool) {
     switch self {
-    case .json: JSONReport.write(report, options, to: write)
-    case .markdown: _ = write(Array(MarkdownReport.render(report, options).utf8))
-    case .html: _ = write(Array(HTMLReport.render(report, options).utf8))
-    case .text: _ = write(Array(TextReport.render(report, options).utf8))
-    case .brief: _ = write(Array(ShortAnswerText.render(report, options).utf8))
-    case .briefJSON: _ = write(AnswerJSON.bytes(report, options))
-    case .metrics: _ = write(Array(MetricsReport.render(report, options).utf8))
+    case .json: JSONReport.write(diagnosis, options, to: write)
+    case .markdown: _ = write(Array(MarkdownReport.render(diagnosis, options).utf8))
+    case .html: _ = write(Array(HTMLReport.render(diagnosis, options).utf8))
+    case .text: _ = write(Array(TextReport.render(diagnosis, options).utf8))
+    case .brief: _ = write(Array(ShortAnswerText.render(diagnosis, options).utf8))
+    case .briefJSON: _ = write(AnswerJSON.bytes(diagnosis, options))
+    case .metrics: _ = write(Array(MetricsReport.render(diagnosis, options).utf8))
     }
   }
 

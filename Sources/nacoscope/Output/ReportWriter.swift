@@ -35,16 +35,17 @@ struct ReportWriter {
   /// not stop the others.
   /// - Returns: Whether all were written; a stdout that nobody reads counts as written.
   mutating func write(
-    _ report: Facts, toStandardOutput: Bool = true, isKept: Bool = false
+    _ diagnosis: Diagnosis, toStandardOutput: Bool = true, isKept: Bool = false
   ) -> Bool {
     let (rendering, keptAt) = (rendering, isKept ? WallClock.time : nil)
-    if report.span.to != end.logTime { end = (report.span.to, MonotonicClock.milliseconds) }
+    let logTime = diagnosis.facts.span.to
+    if logTime != end.logTime { end = (logTime, MonotonicClock.milliseconds) }
     let now = options.follows ? WallClock.milliseconds : nil
     let silenceMs = options.follows ? MonotonicClock.milliseconds - end.since : 0
     return writePieces(toStandardOutput: toStandardOutput, isKept: isKept) { output, write in
       var options = rendering.options(for: output.path)
       (options.refreshedAt, options.now, options.silenceMs) = (keptAt, now, silenceMs)
-      output.format.render(report, options, to: write)
+      output.format.render(diagnosis, options, to: write)
     }
   }
 

@@ -15,25 +15,20 @@ enum ExitStatus: Int32, Sendable {
 
   /// The status of a finished run; `incomplete` takes precedence over `findings`.
   init(of diagnosis: Diagnosis, _ options: Options) {
-    self.init(of: diagnosis, failOn: options.failOn, ignoresHealed: options.ignoresHealed)
+    self.init(reading: diagnosis.facts)
+    guard self == .finished, let failOn = options.failOn else { return }
+    let (all, open) = diagnosis.withoutKnown.severities
+    if let worst = options.ignoresHealed ? open : all, worst >= failOn { self = .findings }
   }
 
-  init(of diagnosis: Diagnosis, failOn: Severity?, ignoresHealed: Bool = false) {
-    let report = diagnosis.facts
+  /// The status of a run whose findings do not count.
+  init(reading report: Facts) {
     // A logged error counts as recognised even if no line pattern matched.
     let recognised =
       report.findings.contains(where: \.isStatedByLog)
       || report.responses.lists + report.responses.writes + report.responses.memberLists > 0
       || report.input == .answers
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
-    if !report.inputProblems.isEmpty || !recognised {
-      self = .incomplete
-    } else if let failOn, case let (all, open) = diagnosis.withoutKnown.severities,
-      let worst = ignoresHealed ? open : all, worst >= failOn
-    {
-      self = .findings
-    } else {
-      self = .finished
-    }
+    self = recognised && report.inputProblems.isEmpty ? .finished : .incomplete
   }
 }

@@ -104,7 +104,7 @@ struct WatchLoop {
     let recent = hasEnded ? live.finish() : live.report()
     var report = live.run.finishedResults.completing(recent)
     options.cluster?.complete(&report)
-    live.run.markReported(report)
+    live.run.markReported(Diagnosis(report))
     defer { reports.end() }
     // While all logs are silent, the last state with its age says more than a screen of unknown states.
     let problems = report.inputProblems.map(\.message)

@@ -1,5 +1,5 @@
 import Detectors
-import Reports; import Primitives
+import Outputs; import Primitives
 import Testing
 
 /// Checks for plausible conclusions that a fixture's ground truth contradicts.

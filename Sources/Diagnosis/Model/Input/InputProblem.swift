@@ -31,7 +31,7 @@ extension Facts {
       case refused, apiRemoved, singleInstance, truncated, noResponse, notAList, noService
     }
 
-    package let source: InputText
+    package var source: InputText
     package let reason: Reason
     /// True if this run cannot read the format of the input.
     package var isUnsupportedFormat = false
