@@ -125,13 +125,15 @@ let package = Package(
     module(
       "Pipeline",
       [
-        "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "JSON", "Outputs", "Export",
+        "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "JSON",
+        "Outputs", "Export",
       ]),
     module("Arguments", ["Primitives"]),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
-        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export", "Alerts",
+        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export",
+        "Alerts",
         "Pipeline", "Arguments",
       ],
       swiftSettings: releaseSettings(unprofiledFlags),

@@ -29,7 +29,8 @@ package struct AlertChange: Sendable, Equatable {
   package init() {}
 
   package init(
-    _ finding: Facts.Finding, _ texts: ProblemTexts, _ kind: FindingChange, line: [UInt8], _ redactor: Redactor
+    _ finding: Facts.Finding, _ texts: ProblemTexts, _ kind: FindingChange, line: [UInt8],
+    _ redactor: Redactor
   ) {
     id = finding.id
     self.kind = kind
@@ -50,7 +51,9 @@ package struct AlertChange: Sendable, Equatable {
 
   /// Creates the change of a whole incident, for a chat.
   package init(_ alert: FollowMessage.Alert, _ redactor: Redactor) {
-    self.init(alert.finding, ProblemTexts(advice: [alert.advice].compactMap(\.self)), alert.change, line: [], redactor)
+    self.init(
+      alert.finding, ProblemTexts(advice: [alert.advice].compactMap(\.self)), alert.change,
+      line: [], redactor)
     (title, time, summary) = (alert.title, alert.time, alert.summary)
   }
 

@@ -7,7 +7,8 @@ extension GeneratedFile {
   ///
   /// The cases of an enum share one function with the placeholders of all their texts.
   static func topics(
-    _ reader: BilingualTextReader, in folder: String, imports: String = "", as name: String = "Wording"
+    _ reader: BilingualTextReader, in folder: String, imports: String = "",
+    as name: String = "Wording"
   ) throws(YamlFileError) -> GeneratedFile {
     var text = head(reader.file.name, imports + "import Primitives")
     for topic in reader.file.root.entries ?? [] {

@@ -54,7 +54,8 @@ package struct FollowFeed {
 
   /// Treats a report as already announced, and the operations before `horizon` too.
   package mutating func adopt(
-    _ diagnosis: Diagnosis, at moment: FollowMoment, horizon: Int64? = nil, lacksOldLogs: Bool = false
+    _ diagnosis: Diagnosis, at moment: FollowMoment, horizon: Int64? = nil,
+    lacksOldLogs: Bool = false
   ) {
     incidents.adopt(diagnosis, at: moment, lacksOldLogs: lacksOldLogs)
     operations.adopt(diagnosis.facts, at: moment, includingWaiting: true)

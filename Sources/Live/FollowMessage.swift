@@ -37,7 +37,6 @@ package struct FollowMessage {
     init(_ diagnosis: Diagnosis) { self.diagnosis = diagnosis }
   }
 
-
   package let content: Content
   /// The log time at the start of the line.
   package var at: Int64
@@ -71,7 +70,9 @@ extension IncidentChange.Kind {
 
 extension IncidentChange {
   /// An early warning has no advice, because its cause is not known yet.
-  package var hasAdvice: Bool { kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true }
+  package var hasAdvice: Bool {
+    kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true
+  }
 }
 
 extension FollowMoment {

@@ -43,8 +43,7 @@ package struct IncidentTracker {
   ///
   /// A saved incident stays open, so that its end is announced exactly once. If the input `lacksOldLogs`, an open one
   /// may only seem to be over, and is closed without a message.
-  package mutating func adopt(_ diagnosis: Diagnosis, at moment: FollowMoment, lacksOldLogs: Bool)
-  {
+  package mutating func adopt(_ diagnosis: Diagnosis, at moment: FollowMoment, lacksOldLogs: Bool) {
     let history = IncidentHistory(diagnosis, after: tracker)
     let seemingEnds = Set(history.present.filter { $0.phase(at: nil) == .over }.map(\.lead.id))
     for var update in updates(for: history, at: moment) {

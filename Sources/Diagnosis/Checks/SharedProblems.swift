@@ -64,7 +64,9 @@ package struct SharedProblems: Sendable {
     return events.map { event($0, names: names) }
   }
 
-  private func event(_ groups: [(kind: String, all: [ProblemOccurrence])], names clusters: [InputText]) -> Event {
+  private func event(
+    _ groups: [(kind: String, all: [ProblemOccurrence])], names clusters: [InputText]
+  ) -> Event {
     let all = groups.flatMap(\.all).sorted { ($0.at, $0.cluster) < ($1.at, $1.cluster) }
     var seen: Set<Int> = []
     let names = all.filter { seen.insert($0.cluster).inserted }.map { clusters[$0.cluster] }

@@ -63,7 +63,9 @@ extension Diagnosis {
     part.unresolvedIssues = incident.unresolvedIssues
     part.wrongListings = incident.wrongListings
     let timelines = Dictionary(grouping: facts.timelines, by: \.subject.service)
-    part.timelines = incident.subjects.map(\.service).distinct.flatMap { timelines[$0, default: []] }
+    part.timelines = incident.subjects.map(\.service).distinct.flatMap {
+      timelines[$0, default: []]
+    }
     return Diagnosis(part)
   }
 
@@ -76,5 +78,7 @@ extension Facts {
     showsAllTasks = hasTasks(whole.tasks.map(\.id))
   }
 
-  fileprivate func hasTasks(_ ids: [String]) -> Bool { Set(TaskList(self).tasks.map(\.id)).isSuperset(of: ids) }
+  fileprivate func hasTasks(_ ids: [String]) -> Bool {
+    Set(TaskList(self).tasks.map(\.id)).isSuperset(of: ids)
+  }
 }

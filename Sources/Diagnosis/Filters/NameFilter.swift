@@ -5,7 +5,9 @@ package import Primitives
 // Narrows a report to one instance, service, client, node or application.
 extension Facts {
   /// The names of the consumers that the report is narrowed to.
-  package var askedConsumers: Set<InputText> { Set(askedName.map(consumers(named:))?.map(\.name) ?? []) }
+  package var askedConsumers: Set<InputText> {
+    Set(askedName.map(consumers(named:))?.map(\.name) ?? [])
+  }
 
   package func consumers(named word: InputText) -> [Consumer] { consumers.named(word) }
 
@@ -170,5 +172,7 @@ extension Facts.Operation {
 
 extension Diagnosis {
   /// The part about an instance, service, client, node or application.
-  package func about(_ word: InputText) -> Diagnosis { Diagnosis(facts.about(word, numbers: numbers)) }
+  package func about(_ word: InputText) -> Diagnosis {
+    Diagnosis(facts.about(word, numbers: numbers))
+  }
 }

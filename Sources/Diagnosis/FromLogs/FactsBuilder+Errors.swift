@@ -17,8 +17,8 @@ extension FactsBuilder {
   /// The decisions on all errors in the requested time range, including omitted ones.
   func errorDecisions(_ triage: ErrorTriage) -> [Facts.ErrorDecision] {
     var counts: [Facts.ErrorDecision: Int64] = [:]
-    for error in [triage.findings, triage.omitted].joined() where selection.includes(from: error.began, to: error.ended)
-    {
+    for error in [triage.findings, triage.omitted].joined()
+    where selection.includes(from: error.began, to: error.ended) {
       guard let logged = error.logged, let rule = error.decidedBy else { continue }
       let reason = ["", logged.pattern].contains(logged.cause) ? [] : [logged.cause]
       let decision = Facts.ErrorDecision(

@@ -25,7 +25,8 @@ extension FactsBuilder {
     made.findings = consequences.map(\.id)
     made.reach = problem.reach.map { link in
       Facts.NodeProblem.Reach(
-        from: node(link.direction.from) ?? "", to: node(link.direction.to) ?? "", distro: link.distro,
+        from: node(link.direction.from) ?? "", to: node(link.direction.to) ?? "",
+        distro: link.distro,
         raft: link.raft)
     }
     made.pod = problem.pod
@@ -35,7 +36,8 @@ extension FactsBuilder {
 
   private func id(of problem: NodeProblem) -> String {
     if let outage = problem.pod {
-      return StableID([outage.node, String(outage.began), String(outage.cause == .created)]).text(prefix: "d-")
+      return StableID([outage.node, String(outage.began), String(outage.cause == .created)]).text(
+        prefix: "d-")
     }
     // The id must stay the same if a broken link later turns out to be an isolated node.
     let first = problem.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
@@ -72,7 +74,8 @@ extension FactsBuilder {
         }),
       raftPort: MemberPort.raft.number(of: address),
       isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
-      isStandalone: isStandalone, isInPod: isInPod, hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
+      isStandalone: isStandalone, isInPod: isInPod,
+      hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
       durationMs: max(0, end - one.began.milliseconds),
       reporter: node(one.reporter), peer: peer, resetPeers: resetPeers(for: one))
     if let outage = one.pod {

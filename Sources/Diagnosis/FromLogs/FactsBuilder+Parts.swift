@@ -37,8 +37,6 @@ extension FactsBuilder {
     return subject
   }
 
-
-
   // MARK: operations
 
   func operation(_ operationResult: OperationResult, id: String, _ problems: NodeProblemIndex)
@@ -116,7 +114,6 @@ extension FactsBuilder {
     return made
   }
 
-
   // MARK: findings
 
   func finding(_ finding: Finding) -> Facts.Finding {
@@ -134,7 +131,8 @@ extension FactsBuilder {
     logged?.scope = scope
     let releases = finding.releases.map { release in
       Facts.Finding.Release(
-        version: release.version, nodes: self.nodes(release.nodes) + release.others.map { InputText($0) })
+        version: release.version,
+        nodes: self.nodes(release.nodes) + release.others.map { InputText($0) })
     }
     let details = Facts.Finding.Details(
       loggedSubject: subject, detail: InputText(finding.detail), key: InputText(finding.key),
@@ -151,10 +149,9 @@ extension FactsBuilder {
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? finding.rule.descriptor.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true,
-       mayBeOver: finding.logged?.doubt != nil,
+      mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost.map { InputText($0) })
   }
 
 }
-

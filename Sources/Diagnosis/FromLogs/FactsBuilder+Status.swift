@@ -107,7 +107,8 @@ extension FactsBuilder {
     let since = listing.reasonSince ?? moment
     let reason = listing.reason.map {
       ClusterStatus.Reason.logged(
-        $0, writer: node(listing.writer) ?? "", since: NodeTime(milliseconds: since.milliseconds, clock: clock),
+        $0, writer: node(listing.writer) ?? "",
+        since: NodeTime(milliseconds: since.milliseconds, clock: clock),
         durationMs: max(0, moment - since))
     }
     return ClusterStatus.Cell(

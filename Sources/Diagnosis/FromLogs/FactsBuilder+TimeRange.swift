@@ -12,14 +12,15 @@ extension FactsBuilder {
       assessment.problems.allSatisfy({ selection.includes(from: $0.began, to: $0.ended) })
     else { return true }
     return !results.allSatisfy { result in
-      selection.includes(result.operation, under: retention) && result.findings.allSatisfy(selection.includes)
+      selection.includes(result.operation, under: retention)
+        && result.findings.allSatisfy(selection.includes)
     }
   }
 
   /// Records the effect of the requested time range on the finished report.
   func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {
     guard selection.hasTimeRange else { return }
-    
+
     let all = assessment.findings + results.flatMap { assessment.requests.findings(of: $0) }
     let hidden = all.filter { !selection.includes(from: $0.began, to: $0.ended) }
     // A bound outside the logs is no filter.
@@ -34,7 +35,9 @@ extension FactsBuilder {
       facts.filters.removeAll { $0.option == "--until" }
     }
     facts.selectedSpan = selectedSpan
-    if let until = selection.until, until.milliseconds < facts.span.to ?? .min { facts.until = until.milliseconds }
+    if let until = selection.until, until.milliseconds < facts.span.to ?? .min {
+      facts.until = until.milliseconds
+    }
   }
 
   /// The requested range, widened to the whole of each reported problem.

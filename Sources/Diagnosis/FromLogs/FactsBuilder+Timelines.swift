@@ -84,13 +84,16 @@ extension FactsBuilder {
         return true
       }
       return called[one.key.host]?.contains { $0.service == one.key.service } == true
-        || one.tracks.contains { $0.steps.dropFirst().contains { selection.includes(from: $0.from, to: $0.from) } }
+        || one.tracks.contains {
+          $0.steps.dropFirst().contains { selection.includes(from: $0.from, to: $0.from) }
+        }
     }
   }
 
   func addInstances(of finding: Finding, to made: inout Facts.Finding) {
     made.instances = finding.instances.map {
-      Facts.AffectedInstance(subject: subject(of: $0.key),
+      Facts.AffectedInstance(
+        subject: subject(of: $0.key),
         period: Facts.Interval(from: $0.from.milliseconds, to: $0.to?.milliseconds))
     }
     made.emptyServices = finding.emptyServices.map { subject($0, .none, .none, persistent: nil) }
@@ -143,7 +146,7 @@ extension FactsBuilder {
         Facts.Timeline.VisibilityPeriod(
           from: index == 0 ? nil : step.from.milliseconds, to: to, state: .init(step.state),
           reason: reason,
-          
+
           evidence: evidence.ids(step.evidence)))
     }
     return periods

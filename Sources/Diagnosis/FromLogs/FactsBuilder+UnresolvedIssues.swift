@@ -40,14 +40,17 @@ extension FactsBuilder {
       plan.remedy.connectionExpiry = NodeTime(milliseconds: expiry.milliseconds, clock: clock)
     }
     if lostOfflineStates.contains(issue.operation) {
-      plan.remedy.bug = KnownBug(behind: Rule.offlineRecordExpired.rawValue, on: version(of: issue.operated))
+      plan.remedy.bug = KnownBug(
+        behind: Rule.offlineRecordExpired.rawValue, on: version(of: issue.operated))
     }
     plan.remedy.caveat = plan.request?.caveat
     return Facts.UnresolvedIssue(
       kind: issue.kind, reason: issue.reason, isCertain: issue.isCertain, verdict: issue.identified,
       subject: details.loggedSubject, nodes: nodes(issue.nodes), since: issue.since.milliseconds,
-      operation: operation(of: issue).map { id(of: $0, subject(Finding.Subject($0))) }, cause: plan.obstacle,
-      observation: .logs(details), repair: .own(plan.remedy), request: plan.request.map { .change($0) },
+      operation: operation(of: issue).map { id(of: $0, subject(Finding.Subject($0))) },
+      cause: plan.obstacle,
+      observation: .logs(details), repair: .own(plan.remedy),
+      request: plan.request.map { .change($0) },
       evidence: evidence.ids(issue.evidence))
   }
 
@@ -59,11 +62,14 @@ extension FactsBuilder {
     let named = subject(issue.subject)
     let failed = reconnectTime(issue).map { facts.nodeProblems.nodesDown(around: $0.milliseconds) }
     return Facts.UnresolvedIssue.Details(
-      situation: .init(issue, hasHost: named.ip != nil), loggedSubject: named, node: node(issue.operated),
+      situation: .init(issue, hasHost: named.ip != nil), loggedSubject: named,
+      node: node(issue.operated),
       sender: name(issue.remote), request: operation(of: issue)?.kind, status: Int(issue.status),
       candidates: issue.candidates.map(subject), hiddenCount: Int(issue.hidden),
-      failedNode: failed?.count == 1 ? failed?.first : nil, namespace: namespace(issue.subject.service),
-      newNamespace: namespace(issue.twin), nodeCount: clusterState.nodeCount, isStandalone: isStandalone)
+      failedNode: failed?.count == 1 ? failed?.first : nil,
+      namespace: namespace(issue.subject.service),
+      newNamespace: namespace(issue.twin), nodeCount: clusterState.nodeCount,
+      isStandalone: isStandalone)
   }
 
   /// A remedy, with the request that carries it out or the id of the node problem that prevents that.
@@ -109,16 +115,21 @@ extension FactsBuilder {
       plan.obstacle = obstacle.map { facts.nodeProblems[$0].id }
       return
     }
-    guard let target = target(for: issue.subject, preferring: issue.nodes, avoiding: blocked + lagging)
+    guard
+      let target = target(for: issue.subject, preferring: issue.nodes, avoiding: blocked + lagging)
     else {
       plan.remedy.blockedNodes = nodes(blocked)
-      plan.obstacle = LogAssessment.obstacle(on: blocked, among: problems).map { facts.nodeProblems[$0].id }
+      plan.obstacle = LogAssessment.obstacle(on: blocked, among: problems).map {
+        facts.nodeProblems[$0].id
+      }
       return
     }
     if issue.reason == .failed, issue.status >= 500, blocked.contains(issue.operated) {
       plan.remedy = Remedy(step: .retryElsewhere, names: nodes([target]))
     }
-    if [.offline, .delete].contains(issue.asked), ![.twin, .unnamed].contains(issue.reason), !issue.isGuess {
+    if [.offline, .delete].contains(issue.asked), ![.twin, .unnamed].contains(issue.reason),
+      !issue.isGuess
+    {
       plan.request = request(for: issue.subject, through: target)
     }
   }
@@ -147,7 +158,6 @@ extension FactsBuilder {
     }
     return offline.first
   }
-
 
   private func namespace(_ service: ServiceID) -> InputText {
     let name = service.isNone ? "" : clusterState.names.namespace(service)
@@ -197,7 +207,8 @@ extension FactsBuilder {
   ) -> OfflineRequest? {
     var named = subject(instance)
     if !instance.instance.isNone {
-      named.ip = InputText(clusterState.names.loggedHost(clusterState.names.address(instance.instance)))
+      named.ip = InputText(
+        clusterState.names.loggedHost(clusterState.names.address(instance.instance)))
     }
     guard var request = OfflineRequest(named, through: addresses(of: target), api: api(of: target))
     else { return nil }

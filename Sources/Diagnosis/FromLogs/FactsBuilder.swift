@@ -72,10 +72,10 @@ package final class FactsBuilder {
     (ids.count > 1 ? Set(ids).sorted() : ids).compactMap(node)
   }
 
-
   /// Builds the facts; a builder can be used only once.
   package func build(
-    _ assessment: LogAssessment, results operationResults: [OperationResult], texts: some EvidenceLoader
+    _ assessment: LogAssessment, results operationResults: [OperationResult],
+    texts: some EvidenceLoader
   ) -> Facts {
     let (triage, requests) = (assessment.triage, assessment.requests)
     // An issue lasts until the logs end, so only its start can lie outside the time range.
@@ -91,7 +91,9 @@ package final class FactsBuilder {
     var findings: [Finding] = []
     findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
     var listed: [Int] = []
-    let shown = operationResults.borrowed.indices { selection.includes($0.operation, under: retention) }
+    let shown = operationResults.borrowed.indices {
+      selection.includes($0.operation, under: retention)
+    }
     for place in shown where !operationResults[place].findings.isEmpty {
       let operationResult = operationResults[place]
       let own = requests.findings(of: operationResult).filter(selection.includes)
@@ -200,9 +202,6 @@ package final class FactsBuilder {
     if count > maxListLength { facts.omittedCounts[name] = count - maxListLength }
   }
 
-
-
-
   /// True if the report lists the operation individually: an offline, online, delete, deregister, write or weight
   /// update, or one that a finding cites.
   private func isListed(_ operation: Operation, _ cited: Set<RecordRef>) -> Bool {
@@ -269,8 +268,10 @@ package final class FactsBuilder {
     let last = lastCauses
     let made = list.enumerated().map { index, cause in
       if index < last.given.count, last.given[index] == cause { return last.converted[index] }
-      let reason = Facts.Cause.Reason(because: cause.because, node: node(cause.node), number: cause.number)
-      return Facts.Cause(cause: cause.name, verdict: cause.verdict, reason: reason,
+      let reason = Facts.Cause.Reason(
+        because: cause.because, node: node(cause.node), number: cause.number)
+      return Facts.Cause(
+        cause: cause.name, verdict: cause.verdict, reason: reason,
         evidence: evidence.ids(cause.evidence))
     }
     lastCauses = (list, made)
@@ -278,9 +279,7 @@ package final class FactsBuilder {
     return made
   }
 
-
   // MARK: ids
-
 
   /// Adds what identifies a record, wherever its file lies.
   func append(_ citation: Citation?, to id: inout StableID) {

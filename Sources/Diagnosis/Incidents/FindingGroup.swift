@@ -17,7 +17,6 @@ package struct FindingGroup {
   /// How long after its cause a consequence may end and still extend the incident, in ms.
   private static let recoveryMs = OwnDuration.minutes(1)
 
-
   /// The incidents that have findings or wrong listings, in the order of the report.
   ///
   /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
@@ -63,7 +62,8 @@ package struct FindingGroup {
     let hasLead = !incident.findings.isEmpty || !incident.unresolvedIssues.isEmpty
     let made = FindingGroup(
       id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)), incident: incident,
-      lead: hasLead ? main ?? sorted[0] : nil, interval: interval(of: incident), subjects: subjects(sorted),
+      lead: hasLead ? main ?? sorted[0] : nil, interval: interval(of: incident),
+      subjects: subjects(sorted),
       findings: incident.findings.isEmpty ? [] : sorted.map(\.id))
     return (sorted[0], made)
   }
@@ -71,7 +71,7 @@ package struct FindingGroup {
   /// The subject and id for an incident that has no finding.
   private static func standIn(for incident: Incident) -> Facts.Finding {
     let row = incident.wrongListings[0]
-    
+
     return incident.unresolvedIssues.first?.asFinding
       ?? Facts.Finding(id: row.operations.first ?? "", subject: row.subject)
   }
@@ -103,4 +103,3 @@ package struct FindingGroup {
     "\(subject.service ?? "") \(subject.ip ?? "") \(subject.port ?? 0)"
   }
 }
-

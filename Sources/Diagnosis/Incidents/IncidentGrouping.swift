@@ -21,7 +21,6 @@ struct IncidentGrouping {
   let occurrences: [Incident]
   var numbers: IncidentNumbers { scope.incidentNumbers ?? IncidentNumbers(incidents) }
 
-
   init(_ facts: Facts, tasks: [Diagnosis.Task]) {
     builder = IncidentBuilder(facts, tasks: tasks)
     occurrences = builder.occurrences

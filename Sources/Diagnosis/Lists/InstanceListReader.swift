@@ -106,11 +106,14 @@ struct InstanceListReader {
   }
 
   private mutating func fail(
-    _ reason: Facts.InputProblem.ResponseFault, node: InputText, host: String?, service: Facts.Subject,
+    _ reason: Facts.InputProblem.ResponseFault, node: InputText, host: String?,
+    service: Facts.Subject,
     source: InputText
   ) {
-    let request = ListRequest(service, addresses: [host].compactMap(\.self).map { InputText($0) }, api: api)
-    failures.append((node, service, Facts.InputProblem(source, .response(reason, node: node, request: request))))
+    let request = ListRequest(
+      service, addresses: [host].compactMap(\.self).map { InputText($0) }, api: api)
+    failures.append(
+      (node, service, Facts.InputProblem(source, .response(reason, node: node, request: request))))
   }
 
   /// Completes the service of each list that lacks its command, from the logs and the other lists.

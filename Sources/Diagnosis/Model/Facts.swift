@@ -226,8 +226,6 @@ package struct Facts: Sendable {
     package init() {}
   }
 
-
-
   package struct UnmatchedLineGroup: Sendable {
     package var log = ""
     package var shape: InputText = ""
@@ -236,7 +234,6 @@ package struct Facts: Sendable {
     package var isExact = true
     package var example: String?
   }
-
 
   package struct Evidence: Sendable {
     package var id = ""

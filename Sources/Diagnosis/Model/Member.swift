@@ -49,7 +49,9 @@ extension Facts {
   }
 
   /// True if only answers were read, and they show no fault of the members of a cluster.
-  package var leavesRaftUnproved: Bool { !input.hasRecords && members.count > 1 && memberProblems.isEmpty }
+  package var leavesRaftUnproved: Bool {
+    !input.hasRecords && members.count > 1 && memberProblems.isEmpty
+  }
 
   /// The findings that have `calls`, ordered by their first failed call.
   /// - Complexity: O(findings), plus sorting the result

@@ -38,7 +38,9 @@ extension Facts.NodeProblem {
 
     /// True for a closed port without any sign of recovery.
     package var isPortStillClosed: Bool {
-      guard problem.kind == .portClosed, problem.candidates.isEmpty, !isFromAnswers else { return false }
+      guard problem.kind == .portClosed, problem.candidates.isEmpty, !isFromAnswers else {
+        return false
+      }
       return !problem.isOver && !problem.isPartlyRecovered
     }
 
@@ -75,7 +77,9 @@ extension Facts.NodeProblem {
       let problem = details.problem
       guard details.podClock == nil, details.malfunctions.isEmpty else { return false }
       if problem.isFirstStart || problem.hasLeft { return true }
-      guard !details.isFromAnswers, !problem.isStarting, !problem.lacksEarlierLogs else { return false }
+      guard !details.isFromAnswers, !problem.isStarting, !problem.lacksEarlierLogs else {
+        return false
+      }
       return problem.isOrderly || problem.ended <= problem.began
     }
   }

@@ -49,7 +49,6 @@ extension Facts {
     /// When the node was removed from the members during the problem.
     package var removedAt: Int64?
 
-
     /// The state of both channels from one node to another.
     package struct Reach: Sendable {
       package var from: InputText
@@ -86,7 +85,6 @@ extension Facts {
 
     /// True for a slow node that has hurt nobody so far.
     package var isMild: Bool { kind == .slow && minSeverity < .warning }
-
 
     /// - Complexity: O(`findings`) only for a node that is still down or misconfigured
     func hasReason(among findings: [Finding]) -> Bool {

@@ -45,7 +45,6 @@ extension Facts {
       /// Contiguous periods in time order.
       package var periods: [VisibilityPeriod]
 
-
       /// The periods, with adjacent offline and unregistered ones merged.
       package var listed: [VisibilityPeriod] {
         periods.joined { $0.state.word == $1.state.word && $0.reason == $1.reason }

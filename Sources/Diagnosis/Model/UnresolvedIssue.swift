@@ -26,7 +26,6 @@ extension Facts {
     @Boxed package internal(set) var request: Request?
     package var evidence: [String] = []
 
-
     /// True for a failed console action whose instance no log line names.
     package var isUnnamed: Bool { reason == .unnamed }
     /// True if some nodes have not applied a successful operation, or may not have.

@@ -12,7 +12,9 @@ struct AnswerFindings {
 
   init(_ registry: Registry, names: MemberNames, facts: Facts) {
     let lasting = registry.differences.lasting
-    open = lasting.prefix(ListDifferences.maxCount).map { Facts.Finding($0, names, at: facts.span.end) }
+    open = lasting.prefix(ListDifferences.maxCount).map {
+      Facts.Finding($0, names, at: facts.span.end)
+    }
     ended = registry.differences.ended.map { Facts.Finding($0, names, at: facts.span.end) }
     omittedCount = lasting.count - open.count
     let isWell = registry.isComplete && facts.members.allSatisfy(\.isWell)
@@ -24,17 +26,23 @@ extension Facts {
   /// Adds the differences as findings and wrong listings, and attributes them to the problems that the logs show.
   mutating func add(_ differences: AnswerFindings) {
     var open = differences.open
-    for index in open.indices where differences.followsRestart && open[index].matches(.listsDiffer, .main) {
+    for index in open.indices
+    where differences.followsRestart && open[index].matches(.listsDiffer, .main) {
       guard case .rule(var details) = open[index].origin else { continue }
       details.extraCopy = .expires
       open[index].origin = .rule(details)
     }
     setFindings(findings + open + differences.ended)
-    if differences.omittedCount > 0 { omittedCounts["findings", default: 0] += differences.omittedCount }
+    if differences.omittedCount > 0 {
+      omittedCounts["findings", default: 0] += differences.omittedCount
+    }
     for finding in open + differences.ended where !finding.matches(.listsDiffer, .differing) {
-      let kind: Detectors.WrongListing.Kind = finding.matches(.listsDiffer, .missing) ? .missing : .stale
+      let kind: Detectors.WrongListing.Kind =
+        finding.matches(.listsDiffer, .missing) ? .missing : .stale
       for node in finding.nodes.affected {
-        var row = WrongListing(kind, finding.subject, on: node, from: finding.start, to: finding.end, isOver: finding.healed == true)
+        var row = WrongListing(
+          kind, finding.subject, on: node, from: finding.start, to: finding.end,
+          isOver: finding.healed == true)
         row.finding = finding.id
         if finding.matches(.listsDiffer, .offline) { row.mechanism = .offlineNotReceived }
         add(row)
@@ -86,33 +94,44 @@ extension Facts.Finding {
     if variant == .main, difference.ended == nil, to - difference.began > Tolerance.deadConnection {
       details.extraCopy = .needsRestart
     }
-    let parts = [subject.namespace, subject.group, subject.service, subject.address].compactMap { $0?.unredacted }
+    let parts = [subject.namespace, subject.group, subject.service, subject.address].compactMap {
+      $0?.unredacted
+    }
     self.init(
-      id: StableID(parts + [String(difference.began)]).text(prefix: "f-"), rule: Rule.listsDiffer.rawValue,
-      variant: variant.rawValue, severity: difference.severity, verdict: difference.verdict, subject: subject,
+      id: StableID(parts + [String(difference.began)]).text(prefix: "f-"),
+      rule: Rule.listsDiffer.rawValue,
+      variant: variant.rawValue, severity: difference.severity, verdict: difference.verdict,
+      subject: subject,
       nodes: Facts.NodeRoles(affected: difference.split.affected.map { names[$0] }),
       interval: Facts.Interval(from: difference.began, to: to), healed: difference.ended != nil,
       origin: .rule(details), restsOnAnswers: true)
   }
 
-  init(_ risk: MemberRisk, during interval: Facts.Interval, isOver: Bool, name: (String) -> InputText) {
+  init(
+    _ risk: MemberRisk, during interval: Facts.Interval, isOver: Bool, name: (String) -> InputText
+  ) {
     self.init(
-      id: StableID([Rule.clusterRisk.rawValue, risk.key, String(interval.start)]).text(prefix: "f-"),
+      id: StableID([Rule.clusterRisk.rawValue, risk.key, String(interval.start)]).text(
+        prefix: "f-"),
       rule: Rule.clusterRisk.rawValue, variant: risk.variant.rawValue, severity: risk.severity,
-      verdict: risk.verdict, nodes: Facts.NodeRoles(affected: risk.members.map(name)), interval: interval,
+      verdict: risk.verdict, nodes: Facts.NodeRoles(affected: risk.members.map(name)),
+      interval: interval,
       healed: isOver, origin: .rule(Details(detail: InputText(risk.detail), risk: risk)),
       references: risk.bugs.map(\.url), restsOnAnswers: true)
   }
 
   init(
-    _ malfunction: MemberMalfunction, during interval: Facts.Interval, isOver: Bool, name: (String) -> InputText
+    _ malfunction: MemberMalfunction, during interval: Facts.Interval, isOver: Bool,
+    name: (String) -> InputText
   ) {
     let details = Details(detail: InputText(Finding.detail(naming: malfunction.names)))
     self.init(
       id: StableID([malfunction.key, String(interval.start)]).text(prefix: "f-"),
-      rule: malfunction.rule.rawValue, variant: malfunction.variant.rawValue, severity: malfunction.severity,
+      rule: malfunction.rule.rawValue, variant: malfunction.variant.rawValue,
+      severity: malfunction.severity,
       verdict: malfunction.verdict,
-      nodes: Facts.NodeRoles(to: malfunction.absentMember.map(name), affected: malfunction.members.map(name)),
+      nodes: Facts.NodeRoles(
+        to: malfunction.absentMember.map(name), affected: malfunction.members.map(name)),
       interval: interval, healed: isOver, measured: malfunction.measured, origin: .rule(details),
       restsOnAnswers: true)
     addBug(on: malfunction.version.flatMap { ServerVersion($0) })

@@ -60,7 +60,9 @@ extension Facts {
   }
 
   /// Removes the issues that complete answers refute, and names the instance of a lag that their differences confirm.
-  private mutating func settleIssues(by answers: Registry, differences: [Finding], _ names: MemberNames) {
+  private mutating func settleIssues(
+    by answers: Registry, differences: [Finding], _ names: MemberNames
+  ) {
     guard answers.isComplete else {
       // An instance that each lagging node has dropped needs no answer from the others.
       return unresolvedIssues.removeAll { $0.isLag && answers.showsRemoval(of: $0, names) }
@@ -112,10 +114,12 @@ extension Facts {
 extension Facts.Finding {
   /// Whether this difference between the answers shows the instance that the nodes of a lag still list.
   fileprivate func confirms(_ lag: Facts.UnresolvedIssue) -> Bool {
-    guard severity == .critical, !matches(.listsDiffer, .missing), nodes.affected.sorted() == lag.nodes.sorted(),
+    guard severity == .critical, !matches(.listsDiffer, .missing),
+      nodes.affected.sorted() == lag.nodes.sorted(),
       [nil, Registry.Service(subject)].contains(Registry.Service(lag.subject))
     else { return false }
-    return [nil, subject.ip].contains(lag.subject.ip) && [nil, subject.port].contains(lag.subject.port)
+    return [nil, subject.ip].contains(lag.subject.ip)
+      && [nil, subject.port].contains(lag.subject.port)
   }
 }
 

@@ -47,7 +47,8 @@ extension Facts {
 
   /// Adds a malfunction that answers show, with a finding unless the logs have one.
   private mutating func add(
-    _ malfunction: MemberMalfunction, during interval: Interval, isOver: Bool, name: (String) -> InputText
+    _ malfunction: MemberMalfunction, during interval: Interval, isOver: Bool,
+    name: (String) -> InputText
   ) {
     var made = Finding(malfunction, during: interval, isOver: isOver, name: name)
     let logged = findings.first { finding in

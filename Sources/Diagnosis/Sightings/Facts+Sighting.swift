@@ -25,7 +25,8 @@ extension Facts {
   private mutating func endTasks(refutedBy sighting: Sighting, at time: Int64) {
     for index in unresolvedIssues.indices.reversed() {
       let issue = unresolvedIssues[index]
-      guard issue.kind == .stillShown, issue.nodes.contains(sighting.node), issue.since ?? .min <= time,
+      guard issue.kind == .stillShown, issue.nodes.contains(sighting.node),
+        issue.since ?? .min <= time,
         issue.subject.isSame(as: sighting.subject)
       else { continue }
       unresolvedIssues[index].nodes.removeAll { $0 == sighting.node }
@@ -43,7 +44,9 @@ extension Facts {
         from: row.to, with: row.kind == .stale ? .offline : .shown)
     }
     for index in operations.borrowed.indices(where: { row.operations.contains($0.id) }) {
-      guard let place = operations[index].effects.firstIndex(where: { $0.node == row.node }) else { continue }
+      guard let place = operations[index].effects.firstIndex(where: { $0.node == row.node }) else {
+        continue
+      }
       operations[index].effects[place].endLag(after: row.milliseconds)
     }
     guard !wrongListings.contains(where: { !$0.isOver && $0.subject.isSame(as: row.subject) })
@@ -71,17 +74,21 @@ extension Facts {
       // A state that has just begun may be newer than the answer.
       if let began = last.from, answer.at - began <= Tolerance().lag { return }
       timelines[index].nodes[place].replaceEnd(from: answer.at, with: .gone)
-      if let effect { operations[effect.operation].effects[effect.place].endLag(after: answer.at - removedAt) }
+      if let effect {
+        operations[effect.operation].effects[effect.place].endLag(after: answer.at - removedAt)
+      }
       return
     }
     guard let since = answer.listedAloneSince else { return }
     timelines[index].nodes[place].replaceEnd(from: since, with: .shown)
     guard let effect else { return }
-    var row = WrongListing(.stale, subject, on: sighting.node, from: removedAt, to: answer.at, isOver: false)
+    var row = WrongListing(
+      .stale, subject, on: sighting.node, from: removedAt, to: answer.at, isOver: false)
     row.operations = [operations[effect.operation].id]
     row.cause = operations[effect.operation].effects[effect.place].lag?.cause
     add(row)
-    let lag = PropagationLag(milliseconds: row.milliseconds, isOver: false, isCertain: true, cause: row.cause)
+    let lag = PropagationLag(
+      milliseconds: row.milliseconds, isOver: false, isCertain: true, cause: row.cause)
     operations[effect.operation].effects[effect.place] = NodeEffect(
       node: sighting.node, state: .notApplied, reason: .stillShown, lag: lag)
   }
@@ -92,7 +99,9 @@ extension Facts {
   ) -> (operation: Int, place: Int)? {
     let earliest = time - Tolerance.sameRequest - Tolerance.sameMoment
     let index = operations.lastIndex { operation in
-      guard operation.isAsked, operation.kind != .online, let began = operation.began else { return false }
+      guard operation.isAsked, operation.kind != .online, let began = operation.began else {
+        return false
+      }
       return began >= earliest && operation.subject.isSame(as: subject)
     }
     guard let index, let place = operations[index].effects.firstIndex(where: { $0.node == node })

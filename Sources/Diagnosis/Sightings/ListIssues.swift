@@ -25,7 +25,8 @@ struct ListIssues {
 
   private func protected(_ lists: [InstanceList]) -> Issue {
     Issue(
-      kind: .protected, isCertain: true, subject: lists[0].service, nodes: lists.map(\.node).distinct,
+      kind: .protected, isCertain: true, subject: lists[0].service,
+      nodes: lists.map(\.node).distinct,
       observation: .protected, repair: .own(Remedy(step: .checkRealHealth)))
   }
 
@@ -36,13 +37,18 @@ struct ListIssues {
     let others = lists.status.nodes.filter { row.nodes[$0]?.state.isListed == false }
     guard !listing.isEmpty, !others.isEmpty else {
       return attributeDifference(on: listing, sightings).map {
-        Issue(kind: .listsDiffer, subject: row.subject, nodes: listing, observation: $0, repair: .own(Remedy(step: .findCause)))
+        Issue(
+          kind: .listsDiffer, subject: row.subject, nodes: listing, observation: $0,
+          repair: .own(Remedy(step: .findCause)))
       }
     }
     let asked = sightings.map(\.node)
     let times = sightings.compactMap(\.at)
-    let areTogether = times.allSatisfy { first in times.allSatisfy { $0 - first <= Self.maxSpreadMs } }
-    let isCertain = areTogether && [listing, others].allSatisfy { $0.contains(where: asked.contains) }
+    let areTogether = times.allSatisfy { first in
+      times.allSatisfy { $0 - first <= Self.maxSpreadMs }
+    }
+    let isCertain =
+      areTogether && [listing, others].allSatisfy { $0.contains(where: asked.contains) }
     let isOffline = others.allSatisfy { row.nodes[$0]?.state == .offline }
     return Issue(
       kind: .listsDiffer, isCertain: isCertain, subject: row.subject, nodes: listing,
@@ -51,10 +57,14 @@ struct ListIssues {
   }
 
   /// How the nodes that all list an instance differ about its health or else its weight.
-  private func attributeDifference(on nodes: [InputText], _ sightings: [Sighting]) -> Issue.Observation? {
+  private func attributeDifference(on nodes: [InputText], _ sightings: [Sighting]) -> Issue
+    .Observation?
+  {
     let asked = nodes.compactMap { node in sightings.first { $0.node == node } }
     let byHealth = asked.grouped(by: \.state).map { $0.map(\.node) }
-    if byHealth.count > 1 { return .healthDiffers(nodes: byHealth[0], others: Array(byHealth[1...].joined())) }
+    if byHealth.count > 1 {
+      return .healthDiffers(nodes: byHealth[0], others: Array(byHealth[1...].joined()))
+    }
     let byWeight = asked.grouped(by: \.weight).map { $0.map(\.node) }
     guard byWeight.count > 1 else { return nil }
     return .weightDiffers(nodes: byWeight[0], others: Array(byWeight[1...].joined()))
@@ -107,14 +117,17 @@ extension Facts {
     let covered = Set(logged.map { [$0.subject.service, $0.subject.address] })
     let new = issues.filter { !covered.contains([$0.subject.service, $0.subject.address]) }
     for issue in new.prefix(Self.maxListIssues) { add(issue) }
-    if new.count > Self.maxListIssues { omittedCounts["open", default: 0] += new.count - Self.maxListIssues }
+    if new.count > Self.maxListIssues {
+      omittedCounts["open", default: 0] += new.count - Self.maxListIssues
+    }
   }
 
   /// A certain difference may instead name the instance of a lag that the logs already show.
   private mutating func add(_ issue: UnresolvedIssue) {
     let same = unresolvedIssues.firstIndex { lag in
       guard lag.isLag, lag.nodes == issue.nodes, lag.subject.port == nil else { return false }
-      return [nil, issue.subject.ip].contains(lag.subject.ip) && lag.subject.listedService == issue.subject.listedService
+      return [nil, issue.subject.ip].contains(lag.subject.ip)
+        && lag.subject.listedService == issue.subject.listedService
     }
     guard let same, issue.isCertain else { return unresolvedIssues.append(issue) }
     unresolvedIssues[same].subject = issue.subject

@@ -54,7 +54,8 @@ struct LoggedStatus {
   }
 
   private func cell(
-    _ sighting: Sighting, listAt source: InputText, time: ClosedRange<Int64>?, in row: ClusterStatus.Row
+    _ sighting: Sighting, listAt source: InputText, time: ClosedRange<Int64>?,
+    in row: ClusterStatus.Row
   ) -> ClusterStatus.Cell? {
     func reason(_ doubt: ClusterStatus.ListDoubt) -> ClusterStatus.Reason {
       .list(doubt, node: sighting.node, source: source)
@@ -80,11 +81,15 @@ struct LoggedStatus {
       return .init(state: .unknown, reason: reason(.tooEarly))
     }
     // The state may be older, but it is proved only from the time of the list.
-    return .init(state: sighting.state, since: time?.upperBound, reason: fillsGap ? nil : reason(.newerThanLogs))
+    return .init(
+      state: sighting.state, since: time?.upperBound,
+      reason: fillsGap ? nil : reason(.newerThanLogs))
   }
 
   /// Whether a list lacks an instance that was last registered or put online, so that the list may be older than that.
-  private func denies(lastChangeOf row: ClusterStatus.Row, at time: Int64, _ sighting: Sighting) -> Bool {
+  private func denies(lastChangeOf row: ClusterStatus.Row, at time: Int64, _ sighting: Sighting)
+    -> Bool
+  {
     guard sighting.state.isListed == false, [.online, .register].contains(row.lastChange?.kind),
       !row.nodes.values.contains(where: { $0.state.isListed == false })
     else { return false }

@@ -15,7 +15,9 @@ struct MemberAnswers {
     self.registry = registry
     self.names = names
     now = registry.span.end
-    differences = Dictionary(grouping: registry.differences.lasting) { InputText($0.instance.address.ip) }
+    differences = Dictionary(grouping: registry.differences.lasting) {
+      InputText($0.instance.address.ip)
+    }
   }
 
   /// What the answering members say about the instances that the logs leave wrongly listed or removed.
@@ -31,16 +33,21 @@ struct MemberAnswers {
   private func sightings(
     of subject: Facts.Subject, listing: (Registry.Member) -> Registry.Listing?
   ) -> [Sighting] {
-    guard let service = Registry.Service(subject), let firstRead = registry.namespaces[service.namespace]
+    guard let service = Registry.Service(subject),
+      let firstRead = registry.namespaces[service.namespace]
     else { return [] }
     let own = differences[subject.ip, default: []].filter { difference in
-      difference.instance.service == service && [nil, difference.instance.address.port].contains(subject.port)
+      difference.instance.service == service
+        && [nil, difference.instance.address.port].contains(subject.port)
     }
     return registry.members.compactMap { member in
-      guard let answersSince = member.answersSince, let listing = listing(member) else { return nil }
+      guard let answersSince = member.answersSince, let listing = listing(member) else {
+        return nil
+      }
       let answer = Sighting.Answer(
         at: now, since: max(answersSince, firstRead), changedAt: listing.changedAt,
-        doubtfulUntil: registry.provesAbsence(from: member), differences: own, member: member.address)
+        doubtfulUntil: registry.provesAbsence(from: member), differences: own,
+        member: member.address)
       return Sighting(
         subject: subject, node: names[member.address], state: listing.state, weight: listing.weight,
         source: .answer(answer))
@@ -51,8 +58,11 @@ struct MemberAnswers {
   func status(after logged: LoggedStatus) -> ClusterStatus {
     var status = logged.status
     status.restartedNode = registry.restartedMember.map { names[$0] }
-    status.nodes += registry.members.map { names[$0.address] }.filter { !logged.status.nodes.contains($0) }
-    status.membersWithoutLogs.removeAll(where: registry.members.map { InputText($0.address) }.contains)
+    status.nodes += registry.members.map { names[$0.address] }.filter {
+      !logged.status.nodes.contains($0)
+    }
+    status.membersWithoutLogs.removeAll(
+      where: registry.members.map { InputText($0.address) }.contains)
     if !registry.answering.isEmpty { status.at = registry.span.to }
     if registry.isComplete { status.damagedLogs.removeAll { $0.application == nil } }
     let context = RowContext(
@@ -60,7 +70,9 @@ struct MemberAnswers {
       incomplete: registry.conditions.faults.first { $0.problem.kind == .missingCopy }?.members,
       restartExpiry: registry.restartExpiry)
     status.instances = rows(besides: logged.status.instances).map { row in
-      guard let service = askedService(of: row.subject) else { return unasked(row, nodes: context.nodes) }
+      guard let service = askedService(of: row.subject) else {
+        return unasked(row, nodes: context.nodes)
+      }
       return answered(row, of: service, context)
     }
     return status
@@ -78,7 +90,8 @@ struct MemberAnswers {
   }
 
   private func askedService(of subject: Facts.Subject) -> Registry.Service? {
-    guard let service = Registry.Service(subject), registry.namespaces[service.namespace] != nil else { return nil }
+    guard let service = Registry.Service(subject), registry.namespaces[service.namespace] != nil
+    else { return nil }
     return service
   }
 
@@ -92,7 +105,8 @@ struct MemberAnswers {
       return seen.insert(Instance(service: service, address: address)).inserted
     }
     for service in registry.services {
-      for address in registry.addresses(of: service) where !seen.contains(Instance(service: service, address: address)) {
+      for address in registry.addresses(of: service)
+      where !seen.contains(Instance(service: service, address: address)) {
         var row = ClusterStatus.Row()
         row.subject = service.subject(at: address)
         rows.append(row)
@@ -112,7 +126,9 @@ struct MemberAnswers {
 
   private func unasked(_ logged: ClusterStatus.Row, nodes: [InputText]) -> ClusterStatus.Row {
     var row = logged
-    row.markUnknown(on: nodes) { _ in .notAsked(namespace: logged.subject.listedService.namespace ?? "") }
+    row.markUnknown(on: nodes) { _ in
+      .notAsked(namespace: logged.subject.listedService.namespace ?? "")
+    }
     return row
   }
 
@@ -124,11 +140,15 @@ struct MemberAnswers {
     let sightings = sightings(of: row.subject) { member in
       instance.flatMap { member.lists[service]?[$0.address] } ?? .absent
     }
-    for sighting in sightings { row.nodes[sighting.node] = context.logged.cell(after: sighting, in: logged) }
+    for sighting in sightings {
+      row.nodes[sighting.node] = context.logged.cell(after: sighting, in: logged)
+    }
     if let weight = sightings.compactMap(\.weight).min() { row.weight = weight }
     row.markUnknown(on: context.nodes) { _ in nil }
     let ageMs = registry.span.to.flatMap(context.logged.ageMs) ?? 0
-    for (name, cell) in row.consumers { row.consumers[name]?.provenSince = cell.since.map { $0 + ageMs } }
+    for (name, cell) in row.consumers {
+      row.consumers[name]?.provenSince = cell.since.map { $0 + ageMs }
+    }
     let isNewerThanLogs = sightings.contains { sighting in
       ![nil, sighting.state.isListed].contains(logged.nodes[sighting.node]?.state.isListed)
     }
@@ -139,7 +159,8 @@ struct MemberAnswers {
       row.comparison = .changing
     }
     if let instance, row.nodes.values.contains(where: { $0.state == .offline }) {
-      row.secondCopyUntil = secondCopyExpiry(of: instance, orElse: [row.secondCopyUntil, context.restartExpiry])
+      row.secondCopyUntil = secondCopyExpiry(
+        of: instance, orElse: [row.secondCopyUntil, context.restartExpiry])
     }
     if registry.isComplete {
       row.mayHaveOtherPorts = false
@@ -148,7 +169,8 @@ struct MemberAnswers {
         && !registry.members.contains { $0.hasOnlineInstance(of: service) }
     }
     row.updateAttention(
-      nodes: context.nodes.filter { !context.silentNodes.contains($0) }, hasZeroWeight: row.weight == 0)
+      nodes: context.nodes.filter { !context.silentNodes.contains($0) },
+      hasZeroWeight: row.weight == 0)
     return row
   }
 

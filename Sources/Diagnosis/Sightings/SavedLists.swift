@@ -51,7 +51,8 @@ struct SavedLists {
   private let logged: LoggedStatus
   private let facts: Facts
 
-  fileprivate init(_ reader: InstanceListReader, until: Int64?, logged: LoggedStatus, facts: Facts) {
+  fileprivate init(_ reader: InstanceListReader, until: Int64?, logged: LoggedStatus, facts: Facts)
+  {
     self.logged = logged
     self.facts = facts
     status = logged.status
@@ -60,9 +61,13 @@ struct SavedLists {
     var lists = reader.lists.map(onReferenceClock)
     if let until { lists.removeAll { $0.time?.lowerBound ?? .max > until } }
     status.at = status.at ?? lists.compactMap(\.time?.lowerBound).max()
-    let byService = Dictionary(grouping: status.instances.indices) { status.instances[$0].subject.listedService }
+    let byService = Dictionary(grouping: status.instances.indices) {
+      status.instances[$0].subject.listedService
+    }
     for var own in lists.grouped(by: \.service) {
-      if own.allSatisfy({ $0.time != nil }) { own = own.sorted(on: { $0.time?.upperBound ?? 0 }, by: <) }
+      if own.allSatisfy({ $0.time != nil }) {
+        own = own.sorted(on: { $0.time?.upperBound ?? 0 }, by: <)
+      }
       for index in addRows(for: own, to: byService[own[0].service, default: []]) {
         rows.append((index, apply(own, toRow: index)))
       }
@@ -114,16 +119,23 @@ struct SavedLists {
   private mutating func apply(_ lists: [InstanceList], toRow index: Int) -> [Sighting] {
     let before = status.instances[index]
     let entries = lists.map { list in before.subject.listedAddress.flatMap { list.entries[$0] } }
-    let cluster = entries.lazy.compactMap { $0?.cluster }.first ?? before.subject.cluster?.unredacted
+    let cluster =
+      entries.lazy.compactMap { $0?.cluster }.first ?? before.subject.cluster?.unredacted
     var row = before
     var decisive: [InputText: Sighting] = [:]
-    for (list, entry) in zip(lists, entries) where !predatesLogs(list) && !list.isAmbiguous(about: row.subject) {
-      let version = facts.nodes.first { $0.id == list.node }?.version.flatMap { ServerVersion($0.value.unredacted) }
-      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster, version: version) else {
+    for (list, entry) in zip(lists, entries)
+    where !predatesLogs(list) && !list.isAmbiguous(about: row.subject) {
+      let version = facts.nodes.first { $0.id == list.node }?.version.flatMap {
+        ServerVersion($0.value.unredacted)
+      }
+      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster, version: version)
+      else {
         guard row.nodes[list.node]?.state.isListed == nil else { continue }
         let isOnlyDefault = list.isOnlyOfDefault(on: version) && !list.isPartial
         row.nodes[list.node] = .init(
-          state: .unknown, reason: .list(isOnlyDefault ? .onlyDefault : .partial, node: list.node, source: list.source))
+          state: .unknown,
+          reason: .list(
+            isOnlyDefault ? .onlyDefault : .partial, node: list.node, source: list.source))
         continue
       }
       let sighting = Sighting(
@@ -131,13 +143,16 @@ struct SavedLists {
         source: .list(list.source, time: list.time))
       guard var cell = logged.cell(after: sighting, in: before) else { continue }
       // A list that only lacks the instance does not undo what an earlier one said about the reason.
-      if cell.state == .hidden, let earlier = row.nodes[list.node], earlier.state.isListed == false {
+      if cell.state == .hidden, let earlier = row.nodes[list.node], earlier.state.isListed == false
+      {
         cell.state = earlier.state
       }
       row.nodes[list.node] = cell
       guard cell.state != .unknown else { continue }
       decisive[list.node] = sighting
-      if let weight = sighting.weight, list.time != nil || before.weight == nil { row.weight = weight }
+      if let weight = sighting.weight, list.time != nil || before.weight == nil {
+        row.weight = weight
+      }
     }
     let weights = [row.weight] + decisive.values.map(\.weight)
     row.updateAttention(nodes: status.nodes, hasZeroWeight: weights.contains(0))
@@ -161,7 +176,11 @@ extension InstanceList {
 
 extension ClusterStatus.Row {
   /// Gives an unknown state to each of these nodes that has no cell.
-  mutating func markUnknown(on all: [InputText], because reason: (InputText) -> ClusterStatus.Reason?) {
-    for node in all where nodes[node] == nil { nodes[node] = .init(state: .unknown, reason: reason(node)) }
+  mutating func markUnknown(
+    on all: [InputText], because reason: (InputText) -> ClusterStatus.Reason?
+  ) {
+    for node in all where nodes[node] == nil {
+      nodes[node] = .init(state: .unknown, reason: reason(node))
+    }
   }
 }

@@ -28,7 +28,8 @@ struct Sighting {
 
     /// Since when this member has listed the instance although others do not.
     var listedAloneSince: Int64? {
-      guard let difference = differences.first(where: { [.extra, .offline].contains($0.split.kind) }),
+      guard
+        let difference = differences.first(where: { [.extra, .offline].contains($0.split.kind) }),
         difference.split.affected.contains(member)
       else { return nil }
       return difference.began

@@ -123,7 +123,8 @@ private struct FactsDecoder {
     Facts.NodeProblem(
       id: value.string(at: "id"), kind: value.word(at: "kind"), nodes: value["nodes"].names,
       interval: value["interval"].interval, isOver: value["over"]?.bool ?? false,
-      verdict: value.verdict, origin: .stored(storeTexts(value)), evidence: value["evidence"].strings,
+      verdict: value.verdict, origin: .stored(storeTexts(value)),
+      evidence: value["evidence"].strings,
       findings: value["findings"].strings, cause: value.word(at: "cause"))
   }
 
@@ -171,7 +172,9 @@ extension JSONValue? {
   fileprivate var list: [JSONValue] { self?.elements ?? [] }
   fileprivate var strings: [String] { list.compactMap(\.string) }
   fileprivate var names: [InputText] { list.compactMap(\.inputText) }
-  fileprivate var quoted: Bilingual { Bilingual(en: self?["en"]?.string ?? "", zh: self?["zh"]?.string ?? "") }
+  fileprivate var quoted: Bilingual {
+    Bilingual(en: self?["en"]?.string ?? "", zh: self?["zh"]?.string ?? "")
+  }
 
   fileprivate var interval: Facts.Interval {
     Facts.Interval(from: (self?["from"]).time, to: (self?["to"]).time)

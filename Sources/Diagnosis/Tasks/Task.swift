@@ -31,7 +31,9 @@ extension Diagnosis {
       /// True for the failed clicks of one request, whose instance no line names.
       package var isOfClicks: Bool { if case .operation = key { true } else { false } }
 
-      package static func findings(like finding: Facts.Finding) -> Self { Self(key: .finding(kind: finding.kind)) }
+      package static func findings(like finding: Facts.Finding) -> Self {
+        Self(key: .finding(kind: finding.kind))
+      }
     }
 
     /// True if action is definitely needed, false if the user only has to check.
@@ -123,7 +125,8 @@ extension [Diagnosis.Task] {
     let others = filter { $0.id != fault }
     var aftermath = others.filter(isAftermath)
     if Set(aftermath.map(\.kind)).count > 1 { aftermath.join(.aftermath) }
-    return (filter { $0.id == fault } + others.filter { !isAftermath($0) }).joinedByRepair + aftermath
+    return (filter { $0.id == fault } + others.filter { !isAftermath($0) }).joinedByRepair
+      + aftermath
   }
 
   private mutating func join(_ group: Element.Group) {

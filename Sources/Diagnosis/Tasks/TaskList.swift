@@ -16,7 +16,6 @@ struct TaskList {
     scope = facts.scope
   }
 
-
   /// How long a transient disruption (lost peers, leader election, reconnects) may last, in ms.
   private static let transientMs = Tolerance.elections
 
@@ -96,7 +95,6 @@ struct TaskList {
     let isWeighty = error.severity >= .warning || error.measured[.count] ?? 1 >= 10
     return ((error.isOld ? 0 : 2) + (isWeighty ? 1 : 0), error.interval.to ?? 0)
   }
-
 
   /// True if the logs confirm the finding well enough to make it a definite task.
   private func isConfirmed(_ finding: Finding) -> Bool {

@@ -16,7 +16,9 @@ package struct HarmChart: Sendable {
   package var services: [TimelineChart.NodeTrack]
   package var servicesTitle: RichText
 
-  package init(histograms: [Histogram], services: [TimelineChart.NodeTrack], servicesTitle: RichText) {
+  package init(
+    histograms: [Histogram], services: [TimelineChart.NodeTrack], servicesTitle: RichText
+  ) {
     self.histograms = histograms
     self.services = services
     self.servicesTitle = servicesTitle

@@ -50,7 +50,9 @@ package struct TimelineChart: Sendable, Equatable {
     /// The bar's tooltip: its state and time range.
     package var tooltip: RichText
 
-    package init(from: Int64, to: Int64, shade: BarStyle, label: RichText = RichText(), tooltip: RichText) {
+    package init(
+      from: Int64, to: Int64, shade: BarStyle, label: RichText = RichText(), tooltip: RichText
+    ) {
       self.from = from
       self.to = to
       self.shade = shade
@@ -85,7 +87,10 @@ package struct TimelineChart: Sendable, Equatable {
     /// The stalls, collections and restarts in a node's lane; later ones are drawn over earlier ones and over `bars`.
     package var activity: [Bar] = []
 
-    package init(name: RichText, bars: [Bar], marks: [OperationMarker] = [], others: Int = 0, isConsumer: Bool = false, isService: Bool = false, activity: [Bar] = []) {
+    package init(
+      name: RichText, bars: [Bar], marks: [OperationMarker] = [], others: Int = 0,
+      isConsumer: Bool = false, isService: Bool = false, activity: [Bar] = []
+    ) {
       self.name = name
       self.bars = bars
       self.marks = marks
@@ -109,7 +114,10 @@ package struct TimelineChart: Sendable, Equatable {
     /// A sentence that counts the consumers that are not drawn; empty if there are none.
     package var note = RichText()
 
-    package init(address: String, service: String, strips: [NodeTrack], alike: Int = 0, note: RichText = RichText()) {
+    package init(
+      address: String, service: String, strips: [NodeTrack], alike: Int = 0,
+      note: RichText = RichText()
+    ) {
       self.address = address
       self.service = service
       self.strips = strips
@@ -133,7 +141,10 @@ package struct TimelineChart: Sendable, Equatable {
   /// The number of tracks that were removed to limit the height of a text chart.
   package var omittedTracks = 0
 
-  package init(from: Int64, to: Int64, ticks: [AxisTick], nodes: [NodeTrack], rows: [InstanceRow], language: Language, leftOut: Int, nodesLeftOut: RichText = RichText(), omittedTracks: Int = 0) {
+  package init(
+    from: Int64, to: Int64, ticks: [AxisTick], nodes: [NodeTrack], rows: [InstanceRow],
+    language: Language, leftOut: Int, nodesLeftOut: RichText = RichText(), omittedTracks: Int = 0
+  ) {
     self.from = from
     self.to = to
     self.ticks = ticks

@@ -10,7 +10,10 @@ package struct Localizer {
   /// The templates that read differently for these servers, and their replacements.
   private let variants: [Bilingual: Bilingual]
 
-  package init(_ redactor: Redactor, shortNames: [InputText: InputText] = [:], variants: [Bilingual: Bilingual] = [:]) {
+  package init(
+    _ redactor: Redactor, shortNames: [InputText: InputText] = [:],
+    variants: [Bilingual: Bilingual] = [:]
+  ) {
     self.variants = variants
     // A mask would not recognise a part of a host name.
     self.shortNames = redactor.options.mask == nil ? shortNames : [:]

@@ -26,6 +26,4 @@ package enum TimeFormatter {
     } ?? "–"
   }
 
-
-
 }

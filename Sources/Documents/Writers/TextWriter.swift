@@ -77,7 +77,8 @@ package struct TextWriter: Sendable {
   /// Wraps text after a prefix; continuation lines align with the first word, or start at `indent`.
   ///
   /// Commands are never broken, so that they can be pasted.
-  package func wrapped(_ phrase: RichText, prefix mark: String = "", indent: Int? = nil) -> [String] {
+  package func wrapped(_ phrase: RichText, prefix mark: String = "", indent: Int? = nil) -> [String]
+  {
     guard wraps else { return [mark + line(phrase)] }
     let text = line(phrase, blank: TextWriter.nonBreakingSpace)
     return wrapText(text, prefix: mark, indent: indent ?? TextColumns.width(mark))

@@ -283,10 +283,6 @@ extension JSONWriter {
     }
   }
 
-
-
-
-
   /// Writes the counts as an object sorted by key.
   package mutating func counts(_ name: String, _ counts: [String: some BinaryInteger]) {
     self.counts(name, pairs: counts.map { ($0, $1) })

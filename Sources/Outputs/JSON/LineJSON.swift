@@ -41,7 +41,8 @@ package enum FindingChangeJSON {
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(
-    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange, _ evidence: [Facts.Evidence],
+    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange,
+    _ evidence: [Facts.Evidence],
     summary: AlertSummary?, _ options: RenderOptions = RenderOptions()
   ) -> String {
     let bytes = JSONWriter.document("nacoscope.change/1", Redactor(options), openDepth: 0) { json in

@@ -170,7 +170,8 @@ extension Facts {
   /// The message for the first missing or unreadable input, and the number of such inputs.
   fileprivate var missing: (first: Message, count: Int)? {
     let problems =
-      unreadNodes.map { ($0.node, $0.error.message) } + inputProblems.map { ($0.source, $0.message) }
+      unreadNodes.map { ($0.node, $0.error.message) }
+      + inputProblems.map { ($0.source, $0.message) }
     if let (source, reason) = problems.first {
       return (WordingFleet.unreadInput(reason: reason, source: source).message, problems.count)
     }

@@ -10,7 +10,8 @@ extension ReviewDocument {
   ///   - options: language, redaction, colours.
   /// - Complexity: O(findings)
   package init(
-    _ comparison: ReportComparison, of names: (old: InputText, new: InputText), old: StoredReport, new: StoredReport,
+    _ comparison: ReportComparison, of names: (old: InputText, new: InputText), old: StoredReport,
+    new: StoredReport,
     _ options: RenderOptions = RenderOptions()
   ) {
     var frame = Facts()
@@ -92,7 +93,8 @@ private struct ReportDiffFormatter {
     let kinds = wording.kinds(of: (alone.isEmpty ? items : alone).map(\.finding))
     let lines = kinds.map { first, count in
       let severity = RichText.toned(.strong(words(first.severity)), SemanticColor(first.severity))
-      let says = wording.localized(texts(of: first, change).title) + wording.similarSuffix(count - 1)
+      let says =
+        wording.localized(texts(of: first, change).title) + wording.similarSuffix(count - 1)
       let facts: [RichText] = [wording.interval(first.interval), .code(first.rule)]
       return "\(severity)\(words.colon)\(says) · \(facts.joined(separator: " · "))" as RichText
     }

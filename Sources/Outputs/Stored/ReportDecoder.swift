@@ -98,7 +98,3 @@ extension ReportDecoder {
     return .object(members)
   }
 }
-
-
-
-

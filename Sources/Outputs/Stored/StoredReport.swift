@@ -14,9 +14,12 @@ package struct StoredReport {
     var items = items
     facts = Facts(stored: document) { item in
       // An unresolved issue has only a text.
-      let texts = ProblemTexts(title: Self.text(item["title"] ?? item["text"]), advice: Self.steps(item["advice"]))
+      let texts = ProblemTexts(
+        title: Self.text(item["title"] ?? item["text"]), advice: Self.steps(item["advice"]))
       items.append((texts, item["command"]?.string.map { InputText($0) }))
-      for step in texts.advice where stepNumbers[step] == nil { stepNumbers[step] = stepNumbers.count }
+      for step in texts.advice where stepNumbers[step] == nil {
+        stepNumbers[step] = stepNumbers.count
+      }
       return StoredText(index: items.count - 1, steps: texts.advice.compactMap { stepNumbers[$0] })
     }
     self.items = items
@@ -38,7 +41,9 @@ package struct StoredReport {
 
   private static func steps(_ value: JSONValue?) -> [Message] {
     let lists = Dictionary(
-      uniqueKeysWithValues: Language.allCases.map { ($0, value?[$0.rawValue]?.elements.compactMap(\.string) ?? []) })
+      uniqueKeysWithValues: Language.allCases.map {
+        ($0, value?[$0.rawValue]?.elements.compactMap(\.string) ?? [])
+      })
     return (0..<lists.values.map(\.count).reduce(0, max)).map { index in
       Bilingual { lists[$0]?.dropFirst(index).first ?? "" }.message
     }

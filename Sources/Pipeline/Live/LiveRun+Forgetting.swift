@@ -92,4 +92,3 @@ extension LiveRun {
     report.inputProblems.removeAll { schedule.losses[$0] ?? begin < begin }
   }
 }
-

@@ -6,7 +6,6 @@ import Outputs
 /// Reads a few heartbeat or sync lines as series, because their meaning lies in their times and their repetition.
 struct ExcerptTraffic {
 
-
   private static let maxReadings = 2
 
   /// The lines that give no event, because they are too frequent or only logged for debugging.
@@ -90,7 +89,5 @@ struct ExcerptTraffic {
       return longest
     }
   }
-
-
 
 }

@@ -165,7 +165,8 @@ extension FactsCollector {
     let explicit = called(plan.sources.map(\.path)).subtracting(called(errors.map(\.source)))
     return skipped.compactMap { row in
       guard row.reason == .unrecognised || row.reason == .binary, row.bytes > 0,
-        explicit.contains(row.file.unredacted) || FactsCollector.isNamedAsNacosLog(row.file.unredacted)
+        explicit.contains(row.file.unredacted)
+          || FactsCollector.isNamedAsNacosLog(row.file.unredacted)
       else { return nil }
       return .unrecognised(row)
     }

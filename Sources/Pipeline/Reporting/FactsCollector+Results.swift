@@ -40,14 +40,17 @@ extension FactsCollector {
 
     var facts = builder.build(assessment, results: results, texts: texts)
     if builder.hidesAnything(of: assessment, results: results) {
-      facts.relate(to: Diagnosis(self.builder(base, rejected).build(assessment, results: results, texts: texts)))
+      facts.relate(
+        to: Diagnosis(
+          self.builder(base, rejected).build(assessment, results: results, texts: texts)))
     }
     return facts
   }
 
   /// A builder that selects everything, and leaves out what only some outputs need.
   private func builder(_ base: Facts, _ rejected: RejectedInput) -> FactsBuilder {
-    let builder = FactsBuilder(clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
+    let builder = FactsBuilder(
+      clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     builder.comparesNodes = rejected.allowsComparingNodes
     builder.retention = analyzer.retention
     builder.listsAllCauses = false

@@ -33,8 +33,7 @@ struct TraceEventCollector: Sendable {
   }
 
   /// Returns one line of `trace` output per event, quoting the event's record.
-  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [TraceRow]
-  {
+  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [TraceRow] {
     // A failed call is also a logged error.
     let calls = Set(events.filter { $0.kind == .callFailed }.map(\.evidence))
     let events = events.filter { $0.kind == .callFailed || !calls.contains($0.evidence) }

@@ -138,7 +138,9 @@ extension ShortAnswer.Entry {
       + statements.filter { $0.role > .step && $0.role != .proof }.map(\.text)
   }
 
-  package func paragraph(_ words: Localizer) -> RichText { lines(words).joined(separator: words.gap) }
+  package func paragraph(_ words: Localizer) -> RichText {
+    lines(words).joined(separator: words.gap)
+  }
 
   /// The entry with its time and the lines that prove it.
   func listItem(_ wording: Wording) -> RichText {

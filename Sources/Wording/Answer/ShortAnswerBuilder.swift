@@ -241,7 +241,8 @@ package struct ShortAnswerBuilder {
       time: since(first.interval.from),
       statements: task(problem, of: first.id, first.advice) + why(first) + proof(of: first),
       isMinor: isAside || facts.input == .history(.applications) && first.isOld,
-      commands: alike.compactMap(\.request?.command).map(words.text), keepsAdvice: first.isMalfunction,
+      commands: alike.compactMap(\.request?.command).map(words.text),
+      keepsAdvice: first.isMalfunction,
       evidence: first.evidence)
   }
 

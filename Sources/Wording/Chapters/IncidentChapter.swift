@@ -9,7 +9,9 @@ package struct IncidentChapter {
     var hasReach = true
     var hasTasks = true
 
-    package init(maxServices: Int, hasChart: Bool = true, hasReach: Bool = true, hasTasks: Bool = true) {
+    package init(
+      maxServices: Int, hasChart: Bool = true, hasReach: Bool = true, hasTasks: Bool = true
+    ) {
       self.maxServices = maxServices
       self.hasChart = hasChart
       self.hasReach = hasReach

@@ -68,7 +68,9 @@ package struct PostMortem {
   }
 
   /// Whether the tasks, if there are any, include those of the main incident.
-  package var isVerdictOnMain: Bool { wording.tasks.isEmpty || incidents.first?.tasks.isEmpty != true }
+  package var isVerdictOnMain: Bool {
+    wording.tasks.isEmpty || incidents.first?.tasks.isEmpty != true
+  }
 
   package var verdict: RichText {
     let text = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)

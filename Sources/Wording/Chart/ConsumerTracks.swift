@@ -23,11 +23,11 @@ struct ConsumerTracks: SectionBuilder {
         let state = consumer.periods.last { $0.from ?? .min <= at }?.state
         return marker(state == .gone ? .failedCallAfterDrop : .failedCall, at: at)
       }
-      
+
       return TimelineChart.NodeTrack(
         name: words(consumer.name),
         bars: InstanceTracks(wording).bars(
- consumer.periods,
+          consumer.periods,
           wrong: consumer.stalePeriods(withdrawn, end: wording.lastMoment).map {
             (Facts.Interval(from: $0.from, to: $0.to), .wrong)
           }, in: time), marks: marks)

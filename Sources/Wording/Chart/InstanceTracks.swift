@@ -37,7 +37,9 @@ struct InstanceTracks: SectionBuilder {
     wrong: [(period: Facts.Interval, shade: TimelineChart.BarStyle)], in time: ClosedRange<Int64>
   ) -> [TimelineChart.Bar] {
     var bars: [TimelineChart.Bar] = []
-    func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Facts.Timeline.Doubt?) {
+    func add(
+      _ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Facts.Timeline.Doubt?
+    ) {
       let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))
       guard to > from else { return }
       var begin = from

@@ -3,7 +3,6 @@ import Primitives
 extension NacosBug {
   var number: String { "#\(issue)" }
 
-
   /// The sentence about the part of the fault that the fix leaves, if any.
   var caveats: [Message] { remains.map { [$0.message] } ?? [] }
 
@@ -32,14 +31,16 @@ extension [Message] {
   }
 }
 
-
-
 extension KnownBug {
   /// Names the bug and its fix; without a version it is only possible.
   fileprivate var identification: Message {
     let fixes = bug.fixes.joined(separator: ", ")
-    let issue = fixes.isEmpty ? bug.number.message : WordingBug.fixedIn(issue: bug.number, releases: fixes).message
-    guard let version else { return WordingBug.possible(issue: issue, releases: bug.releases).message }
+    let issue =
+      fixes.isEmpty
+      ? bug.number.message : WordingBug.fixedIn(issue: bug.number, releases: fixes).message
+    guard let version else {
+      return WordingBug.possible(issue: issue, releases: bug.releases).message
+    }
     return WordingBug.known(issue: issue, version: version.text).message
   }
 

@@ -56,11 +56,16 @@ extension ListRequest {
     var fields = [("namespaceId", subject.ownNamespace)]
     if api.isV3 {
       // v1 gives all Nacos clusters, but older releases of v3 only one.
-      fields += [("groupName", subject.ownGroup), ("serviceName", service), ("clusterName", subject.ownCluster)]
+      fields += [
+        ("groupName", subject.ownGroup), ("serviceName", service),
+        ("clusterName", subject.ownCluster),
+      ]
     } else {
       fields.append(("serviceName", subject.ownGroup.map { "\($0)@@\(service)" } ?? service))
     }
-    let url = NacosURL(host: host ?? "HOST:8848", contextPath: api.contextPath, isV3: api.isV3, needsLogin: api.needsLogin)
+    let url = NacosURL(
+      host: host ?? "HOST:8848", contextPath: api.contextPath, isV3: api.isV3,
+      needsLogin: api.needsLogin)
     return "curl -si \(url.argument(.instanceList, fields))"
   }
 }
@@ -72,14 +77,17 @@ extension OfflineRequest {
     if isV3 {
       fields += [("groupName", subject.ownGroup), ("serviceName", subject.service)]
     } else {
-      fields.append(("serviceName", subject.service.map { "\(subject.group ?? "DEFAULT_GROUP")@@\($0)" }))
+      fields.append(
+        ("serviceName", subject.service.map { "\(subject.group ?? "DEFAULT_GROUP")@@\($0)" }))
     }
     fields += [
-      ("clusterName", subject.ownCluster), ("ip", subject.ip), ("port", subject.port.map { "\($0)" }),
+      ("clusterName", subject.ownCluster), ("ip", subject.ip),
+      ("port", subject.port.map { "\($0)" }),
       ("enabled", "\(putsOnline)"),
     ]
     if api != .v1KeepingWeight { fields.append(("weight", weight)) }
-    let url = NacosURL(host: host, contextPath: contextPath, isV3: isV3, needsLogin: needsLogin || isV3)
+    let url = NacosURL(
+      host: host, contextPath: contextPath, isV3: isV3, needsLogin: needsLogin || isV3)
     return "curl -X \(isV3 ? "PUT" : "PATCH") \(url.argument(.instanceUpdate, fields))"
   }
 }
@@ -89,7 +97,9 @@ extension ResetPeersRequest {
     let context = NacosURL.escaped(api.contextPath)
     var (query, end): (String, InputText) = ("", "")
     // 3.x answers "success" whatever happened (`CoreOpsControllerV3`), and an election takes some time.
-    if api.isV3 { end = "; sleep 40; nacoscope status '\(api.source(addresses: members.map { InputText($0) }))'" }
+    if api.isV3 {
+      end = "; sleep 40; nacoscope status '\(api.source(addresses: members.map { InputText($0) }))'"
+    }
     if api.needsLogin || api.isV3 {
       query = "?accessToken=***"
       end = "\(end) # *** is what POST \(context)\(NacosPath.login.path(isV3: api.isV3)) gives"

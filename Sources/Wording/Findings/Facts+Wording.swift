@@ -1,8 +1,5 @@
 import Primitives
 
-
-
-
 extension Facts {
 
   /// Why the answers to a `nacos://` source do not cover every member.

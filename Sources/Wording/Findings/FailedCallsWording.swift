@@ -8,7 +8,9 @@ struct FailedCallsWording {
   private var clock: NodeTimeFormatter { NodeTimeFormatter(details.clock) }
 
   var texts: ProblemTexts {
-    ProblemTexts(title: Self.title(of: [calls]), text: (history + limits).map(\.message).paragraph, advice: details.steps.map(advice))
+    ProblemTexts(
+      title: Self.title(of: [calls]), text: (history + limits).map(\.message).paragraph,
+      advice: details.steps.map(advice))
   }
 
   /// The total of one or more entries, such as "45 calls from web to orders failed".
@@ -115,10 +117,6 @@ struct FailedCallsWording {
   }
 
   // MARK: advice
-
-
-
-
 
   private func advice(_ step: Facts.FailedCalls.Step) -> Message {
     var fields: [String: String] = [:]

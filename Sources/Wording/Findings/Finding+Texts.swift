@@ -6,7 +6,8 @@ extension Facts.Finding {
     let all: ProblemTexts =
       switch origin {
       case .rule: wording?.texts ?? ProblemTexts()
-      case .failedCalls(let details): calls.map { FailedCallsWording(calls: $0, details: details).texts } ?? ProblemTexts()
+      case .failedCalls(let details):
+        calls.map { FailedCallsWording(calls: $0, details: details).texts } ?? ProblemTexts()
       case .nodeProblem(let problem): problem.texts
       case .issue(let issue): ProblemTexts(title: issue.text, advice: issue.advice)
       case .none, .stored: ProblemTexts()
@@ -52,7 +53,9 @@ private struct FindingWording {
   private let words: RuleWords
 
   init?(_ finding: Facts.Finding, _ details: Facts.Finding.Details) {
-    guard let words = details.error?.words ?? finding.knownRule?.descriptor.words(finding.variant, for: details.scope)
+    guard
+      let words = details.error?.words
+        ?? finding.knownRule?.descriptor.words(finding.variant, for: details.scope)
     else { return nil }
     self.finding = finding
     self.details = details
@@ -67,7 +70,8 @@ private struct FindingWording {
   }
 
   private var plainTitle: Message {
-    guard let request = finding.failedRequest, let node = message(for: RulePlaceholder.node.rawValue),
+    guard let request = finding.failedRequest,
+      let node = message(for: RulePlaceholder.node.rawValue),
       let title = FailedRequestWording.title(
         of: request, on: details.loggedSubject.described, node: node,
         status: Int(finding.measured[.status, default: 200]), variant: finding.variant)
@@ -84,13 +88,20 @@ private struct FindingWording {
   }
 
   var ownAdvice: [Message] {
-    let steps = words.advice.map { AdviceFormatter.safe(fill($0), fields: details.error?.placeholders ?? [:]) }
-    if let risk = details.risk { return steps.map { ([$0] + risk.bugs.flatMap(\.caveats)).paragraph } }
+    let steps = words.advice.map {
+      AdviceFormatter.safe(fill($0), fields: details.error?.placeholders ?? [:])
+    }
+    if let risk = details.risk {
+      return steps.map { ([$0] + risk.bugs.flatMap(\.caveats)).paragraph }
+    }
     return switch details.extraCopy {
     case nil: steps
     case .expires: [WordingRegistry.deadCopy.message]
     case .needsRestart:
-      steps + [AdviceFormatter.safe(WordingRegistry.restartRemoves(affected: NameList(finding.nodes.affected)))]
+      steps + [
+        AdviceFormatter.safe(
+          WordingRegistry.restartRemoves(affected: NameList(finding.nodes.affected)))
+      ]
     }
   }
 
@@ -127,7 +138,8 @@ extension Facts.Subject {
 extension Facts.Cause.Reason: MessageArgument {
   package var message: Message {
     because.message(
-      aside: node.map { WordingNote.aside(what: $0).message } ?? Message(), ms: RoundedDuration(number),
+      aside: node.map { WordingNote.aside(what: $0).message } ?? Message(),
+      ms: RoundedDuration(number),
       n: number, node: node ?? "–")
   }
 }

@@ -10,8 +10,10 @@ extension Facts.InputProblem {
       return WordingNotice.unrecognised(bytes: bytes, first: first, lines: lines).message
     case .binary(let bytes): return WordingNotice.binary(bytes: bytes).message
     case .unused: return WordingNotice.unused.message
-    case .cut(let bytes, let records): return WordingNotice.cut(bytes: bytes, records: records).message
-    case .crowded(let most, let records): return WordingNotice.crowded(most: most, records: records).message
+    case .cut(let bytes, let records):
+      return WordingNotice.cut(bytes: bytes, records: records).message
+    case .crowded(let most, let records):
+      return WordingNotice.crowded(most: most, records: records).message
     case .notUnderstood(let records, let unknown):
       return WordingNotice.notUnderstood(records: records, unknown: unknown).message
     case .unreadTimestamps: return WordingNotice.unreadTimestamps.message
@@ -23,13 +25,16 @@ extension Facts.InputProblem {
     case .noMember: return WordingRegistry.noMember.message
     case .tooManyNodes(let most): return WordingList.tooManyNodes(count: most).message
     case .response(let fault, let node, let request):
-      return WordingList.askAgain(command: request.command, reason: fault.message(node: node)).message
+      return WordingList.askAgain(command: request.command, reason: fault.message(node: node))
+        .message
     }
   }
 }
 
 extension Facts.FullTable {
-  fileprivate var notice: WordingNotice { .tableFull(count: refusedCount, most: maxCount, table: name) }
+  fileprivate var notice: WordingNotice {
+    .tableFull(count: refusedCount, most: maxCount, table: name)
+  }
 }
 
 extension Facts.UnevaluatedRule {
@@ -52,12 +57,15 @@ extension Facts.PatternSummary {
   package var says: Message {
     func names(_ field: String) -> String? { values[field].map(abbreviated) }
     let parts = [
-      names("service").map { WordingValue.service(names: $0) }, names("client").map { WordingValue.client(names: $0) },
+      names("service").map { WordingValue.service(names: $0) },
+      names("client").map { WordingValue.client(names: $0) },
       names("peer").map { WordingValue.member(names: $0) },
       names("size").map { $0 == "0" ? WordingValue.empty : WordingValue.size(sizes: $0) },
     ].compactMap { $0?.message }
     guard !parts.isEmpty else { return definition.says.message }
-    return WordingScope.withValues(says: definition.says, values: parts.joined(separator: Bilingual(", ", "，"))).message
+    return WordingScope.withValues(
+      says: definition.says, values: parts.joined(separator: Bilingual(", ", "，"))
+    ).message
   }
 }
 
@@ -73,10 +81,16 @@ extension TrafficSeries {
     let ends: [WordingTraffic] = peers.isEmpty ? [] : [.otherEnd(peers: abbreviated(peers))]
     return switch kind {
     case .beat:
-      [.beat(rhythm: rhythm, subject: subject), peers.isEmpty ? .findSender : .sender(peers: abbreviated(peers))]
+      [
+        .beat(rhythm: rhythm, subject: subject),
+        peers.isEmpty ? .findSender : .sender(peers: abbreviated(peers)),
+      ]
     case .restored: [.restored(rhythm: rhythm, subject: subject), .findSender]
     case .unhealthy:
-      [.unhealthy(rhythm: rhythm, subject: subject), oldBeatAgeMs.map { .oldBeat(age: RoundedDuration($0)) } ?? .findBeats]
+      [
+        .unhealthy(rhythm: rhythm, subject: subject),
+        oldBeatAgeMs.map { .oldBeat(age: RoundedDuration($0)) } ?? .findBeats,
+      ]
     case .differs: [.differs(rhythm: rhythm, subject: subject)] + ends + [.findChange]
     case .deleted: [.deleted(rhythm: rhythm, subject: subject), .findOwner]
     case .received: [.received(rhythm: rhythm, subject: subject), .findOwner]
@@ -92,8 +106,10 @@ extension TrafficSeries {
     switch rhythm {
     case .untimed: .untimed
     case .once: .once
-    case .regular(let ms): .regular(count: times.count, interval: RoundedDuration(atLeastOneSecond: ms))
-    case .irregular(let ms): .irregular(count: times.count, longest: RoundedDuration(atLeastOneSecond: ms))
+    case .regular(let ms):
+      .regular(count: times.count, interval: RoundedDuration(atLeastOneSecond: ms))
+    case .irregular(let ms):
+      .irregular(count: times.count, longest: RoundedDuration(atLeastOneSecond: ms))
     }
   }
 }

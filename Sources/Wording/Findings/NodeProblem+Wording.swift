@@ -18,7 +18,6 @@ extension Facts.NodeProblem {
   /// A shell command that repairs the problem.
   var command: InputText? { wording?.details.resetPeers?.command }
 
-
   /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
   var checkOfClientPort: Message? {
     kind == .clientsCut && !isFromAnswers

@@ -19,13 +19,19 @@ struct NodeProblemWording {
       texts.advice = texts.advice.map { [$0, WordingTask.successProvesNothing.message].paragraph }
     }
     if let outage = problem.pod, let clock = details.podClock {
-      texts = PodOutageWording(outage: outage, isOver: problem.isOver, clock: NodeTimeFormatter(clock), error: details.consoleError).texts
+      texts =
+        PodOutageWording(
+          outage: outage, isOver: problem.isOver, clock: NodeTimeFormatter(clock),
+          error: details.consoleError
+        ).texts
     }
     // The task also says what the problem breaks elsewhere, with its bug and its repair.
     for malfunction in details.malfunctions {
       let consequence = WordingBug.consequence(what: malfunction.title).message
       let parts = [malfunction.repair, consequence, malfunction.bug?.sentence].compactMap(\.self)
-      texts.advice = details.isLedByMalfunction ? [parts.paragraph] + texts.advice : texts.advice.continued(by: parts)
+      texts.advice =
+        details.isLedByMalfunction
+        ? [parts.paragraph] + texts.advice : texts.advice.continued(by: parts)
     }
     return texts
   }
@@ -34,11 +40,17 @@ struct NodeProblemWording {
     var texts = filledTemplates
     if !problem.isOver, let ongoing = texts.ongoingTitle { texts.title = ongoing }
     // One line shows no duration, so a text that states one is replaced.
-    if details.isMomentary, texts.text.hasPlaceholder("time") { texts.text = WordingNote.onlyAMoment.message }
+    if details.isMomentary, texts.text.hasPlaceholder("time") {
+      texts.text = WordingNote.onlyAMoment.message
+    }
     texts.advice = texts.advice.map { AdviceFormatter.safe($0) }
-    if details.isPortStillClosed { texts.advice = [WordingTask.openPort(port: problem.port).message] }
+    if details.isPortStillClosed {
+      texts.advice = [WordingTask.openPort(port: problem.port).message]
+    }
     if problem.kind == .unidentified { describeUnidentified(&texts) }
-    if problem.isShared { texts.text = [texts.text, WordingUnidentified.sharedHost.message].paragraph }
+    if problem.isShared {
+      texts.text = [texts.text, WordingUnidentified.sharedHost.message].paragraph
+    }
     return texts
   }
 
@@ -47,7 +59,8 @@ struct NodeProblemWording {
       count: problem.count, detail: problem.decidingLog.map { InputText($0) } ?? details.detail,
       groups: NameList(problem.groups.map { InputText($0) }),
       longest: RoundedDuration(problem.longest), nodes: NameList(details.nodes), observed: observed,
-      others: otherNames, peer: details.peer ?? "–", peers: peers, port: problem.port, raftPort: details.raftPort,
+      others: otherNames, peer: details.peer ?? "–", peers: peers, port: problem.port,
+      raftPort: details.raftPort,
       reporter: details.reporter ?? "–", stall: RoundedDuration(problem.longestStallMs),
       time: RoundedDuration(details.durationMs))
   }
@@ -66,7 +79,7 @@ struct NodeProblemWording {
         separator: Bilingual(" ", ""))
     }
     let signs = problem.signs.filter(\.value).keys
-    
+
     let ofNode = WordingUnidentified.checkNode(nodes: NameList(details.nodes))
     let ofNetwork = WordingUnidentified.checkPorts(
       nodes: NameList(details.nodes), port: details.syncPort, raftPort: details.raftPort)
@@ -88,14 +101,18 @@ struct NodeProblemWording {
       problem.candidates.contains(.pause) ? .pausedOrUnreached : .cutOffOrSlow
     case .lossy where problem.candidates.contains(.cpu): .unreliableOrSlow
     case .lossy where !problem.candidates.isEmpty || details.isFromAnswers: .unreliable
-    case .oneWay where problem.isInboundOnly && !problem.candidates.isEmpty && !details.isFromAnswers: .oneWayOrPort
-    case .paused where problem.cause == .longCollection && problem.collector == .g1: .longCollectionOfG1
+    case .oneWay
+    where problem.isInboundOnly && !problem.candidates.isEmpty && !details.isFromAnswers:
+      .oneWayOrPort
+    case .paused where problem.cause == .longCollection && problem.collector == .g1:
+      .longCollectionOfG1
     case .paused where problem.cause == .longCollection && problem.collector == .parallel:
       .longCollectionOfParallel
     case .down where problem.isFirstStart: .startedLater
     case .cutOff where problem.isInboundOnly:
       details.isFromAnswers && isCutOrPort ? .inboundOrPort : .inboundBlocked
-    case .cutOff where problem.candidates.isEmpty: details.isFromAnswers ? .cutOffByAnswers : .cutOff
+    case .cutOff where problem.candidates.isEmpty:
+      details.isFromAnswers ? .cutOffByAnswers : .cutOff
     case .cutOff: isCutOrPort ? .cutOffOrPort : .missedByPeers
     case .link where details.isFromAnswers: .linkByAnswers
     case .link where problem.nodes.count > 2: .allLinks
@@ -104,7 +121,8 @@ struct NodeProblemWording {
     case .split where !problem.candidates.isEmpty: .splitOrPort
     case .split where problem.signs[.lacksMajority] != false: .splitWithoutMajority
     case .split where details.isFromAnswers: .splitByAnswers
-    case .oneWay where !problem.isInboundOnly: details.isFromAnswers ? .outboundByAnswers : .outboundBlocked
+    case .oneWay where !problem.isInboundOnly:
+      details.isFromAnswers ? .outboundByAnswers : .outboundBlocked
     case .clientsCut where details.isFromAnswers:
       details.isAccepted
         ? .instancesStayedAway : .instancesVanished
@@ -137,15 +155,16 @@ struct NodeProblemWording {
     case .silent: .silent
     case .down where problem.hasLeft: problem.isOver ? .left : .leaving
     case .down where details.isFromAnswers: problem.isPlanned ? .restartedByAnswers : .downByAnswers
-    case .down where problem.isPlanned && !problem.isOver: details.isInPod ? .podShutDown : .shutDown
+    case .down where problem.isPlanned && !problem.isOver:
+      details.isInPod ? .podShutDown : .shutDown
     case .down where problem.isStarting: .stillStarting
     case .down where !problem.isOver: details.isInPod ? .podStillDown : .stillDown
     case .down where problem.lacksEarlierLogs: .replaced
     case .down where problem.isOrderly: .restarted
-    case .down where problem.ended > problem.began: problem.decidingLog == nil ? .down : .downOrShutDown
+    case .down where problem.ended > problem.began:
+      problem.decidingLog == nil ? .down : .downOrShutDown
     case .down: problem.hadFailed ? .cameUp : .startedAgain
     default: problem.cause.flatMap { WordingNodeProblem(rawValue: "\($0)") } ?? .unidentified
     }
   }
 }
-

@@ -9,7 +9,8 @@ package struct ProblemTexts {
   package var ongoingTitle: Message?
 
   package init(
-    title: Message = Message(), text: Message = Message(), advice: [Message] = [], ongoingTitle: Message? = nil
+    title: Message = Message(), text: Message = Message(), advice: [Message] = [],
+    ongoingTitle: Message? = nil
   ) {
     self.title = title
     self.text = text
@@ -17,7 +18,6 @@ package struct ProblemTexts {
     self.ongoingTitle = ongoingTitle
   }
 }
-
 
 extension ProblemTexts {
   /// The title for messages that show no text; for failed calls it also says where the time went.
@@ -29,7 +29,8 @@ extension ProblemTexts {
   /// The texts as they read for these servers.
   func worded(isStandalone: Bool) -> Self {
     Self(
-      title: title.worded(isStandalone: isStandalone), text: text.worded(isStandalone: isStandalone),
+      title: title.worded(isStandalone: isStandalone),
+      text: text.worded(isStandalone: isStandalone),
       advice: advice.map { $0.worded(isStandalone: isStandalone) })
   }
 }

@@ -6,14 +6,19 @@ extension Facts.UnresolvedIssue {
     switch observation {
     case .logs(let details): text(details).worded(isStandalone: details.isStandalone)
     case .listedBySome(let others, isOffline: true):
-      WordingList.offlineOnSome(nodes: NameList(nodes), others: NameList(others), subject: instance).message
+      WordingList.offlineOnSome(nodes: NameList(nodes), others: NameList(others), subject: instance)
+        .message
     case .listedBySome(let others, isOffline: false):
-      WordingList.listedBySome(nodes: NameList(nodes), others: NameList(others), subject: instance).message
+      WordingList.listedBySome(nodes: NameList(nodes), others: NameList(others), subject: instance)
+        .message
     case .healthDiffers(let nodes, let others):
-      WordingList.healthDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance).message
+      WordingList.healthDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance)
+        .message
     case .weightDiffers(let nodes, let others):
-      WordingList.weightDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance).message
-    case .protected: WordingList.protected(nodes: NameList(nodes), subject: subject.service ?? "?").message
+      WordingList.weightDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance)
+        .message
+    case .protected:
+      WordingList.protected(nodes: NameList(nodes), subject: subject.service ?? "?").message
     case .unconfirmedWrite(let isAnswered, mayReturn: true):
       WordingList.deleteAccepted(answer: Self.answer(isAnswered), subject: instance).message
     case .unconfirmedWrite(let isAnswered, mayReturn: false):
@@ -44,7 +49,9 @@ extension Facts.UnresolvedIssue {
     subject.address == nil ? WordingList.someInstance.message : subject.described
   }
 
-  private static func answer(_ isAnswered: Bool) -> WordingList { isAnswered ? .answeredOK : .answerMissing }
+  private static func answer(_ isAnswered: Bool) -> WordingList {
+    isAnswered ? .answeredOK : .answerMissing
+  }
 
   private var nodeNames: any CountedArgument {
     isOnAllNodes ? Counted(WordingTask.allNodes, nodes.count) : NameList(nodes)
@@ -55,20 +62,27 @@ extension Facts.UnresolvedIssue {
       candidates: details.candidates.map(\.described).joined(separator: Bilingual(", ")),
       failed: details.failedNode?.message ?? WordingTask.someNode.message, from: details.namespace,
       hidden: details.hiddenCount, node: details.node ?? "–", nodes: nodeNames,
-      removal: WordingRemoval(details.request), service: subject.service ?? "?", status: details.status,
-      subject: details.loggedSubject.described, to: details.newNamespace, who: details.sender ?? "–")
+      removal: WordingRemoval(details.request), service: subject.service ?? "?",
+      status: details.status,
+      subject: details.loggedSubject.described, to: details.newNamespace, who: details.sender ?? "–"
+    )
   }
 
   private func advice(_ remedy: Remedy) -> [Message] {
     let names = NameList(remedy.names)
-    var step = AdviceFormatter.safe(remedy.step.message(
-      blocked: names, from: names, nodes: nodeNames, through: names, who: names))
-    if case .logs(let details) = observation { step = step.worded(isStandalone: details.isStandalone) }
+    var step = AdviceFormatter.safe(
+      remedy.step.message(
+        blocked: names, from: names, nodes: nodeNames, through: names, who: names))
+    if case .logs(let details) = observation {
+      step = step.worded(isStandalone: details.isStandalone)
+    }
     if let expiry = remedy.connectionExpiry {
       step = [step, WordingTask.connectionExpires(time: expiry.second).message].paragraph
     }
     if !remedy.blockedNodes.isEmpty {
-      step = [AdviceFormatter.safe(WordingTask.fixFirst(blocked: NameList(remedy.blockedNodes))), step].paragraph
+      step =
+        [AdviceFormatter.safe(WordingTask.fixFirst(blocked: NameList(remedy.blockedNodes))), step]
+        .paragraph
     }
     if let instance = remedy.instance {
       step = [step, AdviceFormatter.safe(WordingTask.onlineOne(instance: instance))].paragraph

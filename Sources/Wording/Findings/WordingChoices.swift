@@ -25,7 +25,8 @@ extension ClusterStatus.Reason: MessageArgument {
   package var message: Message {
     switch self {
     case .logged(let reason, let writer, let since, let durationMs):
-      reason.message(duration: RoundedDuration(durationMs, wholeSeconds: true), node: writer, time: since.second)
+      reason.message(
+        duration: RoundedDuration(durationMs, wholeSeconds: true), node: writer, time: since.second)
     case .notAsked(let namespace): WordingRegistry.notAsked(namespace: namespace).message
     case .noList(let node): WordingList.noList(node: node).message
     case .list(let doubt, let node, let source): doubt.message(node: node, source: source)

@@ -77,10 +77,14 @@ extension Maintenance {
 }
 
 extension FindingGroup {
-  package var title: Message { incident.withHarm(incident.causeTitle ?? lead?.title ?? titleOfRows) }
+  package var title: Message {
+    incident.withHarm(incident.causeTitle ?? lead?.title ?? titleOfRows)
+  }
 
   private var titleOfRows: Message {
     let rows = incident.wrongListings
-    return WordingHarm.mayBeStale(nodes: NameList(rows.byNode.map(\.node)), service: rows[0].subject.service ?? "?").message
+    return WordingHarm.mayBeStale(
+      nodes: NameList(rows.byNode.map(\.node)), service: rows[0].subject.service ?? "?"
+    ).message
   }
 }

@@ -9,5 +9,7 @@ extension Message {
 
 extension Facts {
   /// The templates that read differently for these servers.
-  package var templateVariants: [Bilingual: Bilingual] { isStandalone ? StandaloneWording.templates : [:] }
+  package var templateVariants: [Bilingual: Bilingual] {
+    isStandalone ? StandaloneWording.templates : [:]
+  }
 }

@@ -10,13 +10,12 @@ package struct NodeTimeFormatter: Sendable {
   /// The time zone label, such as `+08:00` or `UTC`; nil if the zone is unknown and times are shown as logged.
   package var zone: RichText? {
     guard !clock.zoneNames.isEmpty else { return "UTC" }
-    return clock.isAssumed ? nil : clock.zoneNames.map { "\($0)" as RichText }.joined(separator: ", ")
+    return clock.isAssumed
+      ? nil : clock.zoneNames.map { "\($0)" as RichText }.joined(separator: ", ")
   }
 
   /// Formats a time as `07:12:58.301`, with a `Z` suffix if UTC is used because the nodes share no time zone.
   func marked(_ at: Int64) -> String { time(at) + (clock.zoneNames.isEmpty ? "Z" : "") }
-
-
 
   /// Formats a time as `2026-11-23 07:12:58.301`.
   package func dateAndTime(_ at: Int64) -> String {
@@ -24,10 +23,14 @@ package struct NodeTimeFormatter: Sendable {
   }
 
   /// Formats a time as `07:12:58.301`.
-  package func time(_ at: Int64) -> String { TimeFormatter.time(at, offsetMinutes: clock.offset(at: at)) }
+  package func time(_ at: Int64) -> String {
+    TimeFormatter.time(at, offsetMinutes: clock.offset(at: at))
+  }
 
   /// Formats a time as `07:12:58.301`, preceded by the date if the report covers several days.
-  func moment(_ at: Int64) -> RichText { RichText(own: clock.isOneDay ? time(at) : dateAndTime(at)) }
+  func moment(_ at: Int64) -> RichText {
+    RichText(own: clock.isOneDay ? time(at) : dateAndTime(at))
+  }
 
   /// True if the value is a real time of day, not a placeholder for a line without a timestamp.
   package func isKnown(_ at: Int64) -> Bool { TimeFormatter.time(at) != "–" }
@@ -91,8 +94,6 @@ package struct NodeTimeFormatter: Sendable {
     }
   }
 }
-
-
 
 extension TimeFormatter {
   /// Formats a time as `06:09:39` in the nodes' time zone, or as `22:09:39Z` if they share none.

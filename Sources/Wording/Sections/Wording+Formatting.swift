@@ -69,7 +69,9 @@ extension Wording {
   func measured(_ measured: [Measure: Int64]) -> RichText {
     measured.sorted { $0.key.rawValue < $1.key.rawValue }.map { key, value in
       words(
-        WordingNote.measuredNote(name: Message(generated: key.label), value: key.isDuration ? RoundedDuration(value) : value))
+        WordingNote.measuredNote(
+          name: Message(generated: key.label),
+          value: key.isDuration ? RoundedDuration(value) : value))
     }.joined(separator: words.comma)
   }
 

@@ -27,12 +27,14 @@ package final class Wording {
   package convenience init(_ whole: Diagnosis, _ options: RenderOptions) {
     let diagnosis = whole.withoutKnown
     self.init(
-      diagnosis, of: whole.facts, ReportIndex(diagnosis.facts, rated: diagnosis.facts.independentFindings),
+      diagnosis, of: whole.facts,
+      ReportIndex(diagnosis.facts, rated: diagnosis.facts.independentFindings),
       consequenceIndices: diagnosis.facts.consequenceIndices, options)
   }
 
   private init(
-    _ diagnosis: Diagnosis, of allFacts: Facts, _ index: ReportIndex, consequenceIndices: [String: Int],
+    _ diagnosis: Diagnosis, of allFacts: Facts, _ index: ReportIndex,
+    consequenceIndices: [String: Int],
     _ options: RenderOptions
   ) {
     self.allFacts = allFacts
@@ -43,7 +45,8 @@ package final class Wording {
     facts = diagnosis.facts
     clock = NodeTimeFormatter(allFacts)
     words = Localizer(
-      Redactor(options), shortNames: allFacts.registry?.shortNames ?? [:], variants: allFacts.templateVariants)
+      Redactor(options), shortNames: allFacts.registry?.shortNames ?? [:],
+      variants: allFacts.templateVariants)
   }
 
   func translated(to language: Language) -> Wording {

@@ -101,8 +101,7 @@ struct IncidentCause {
         Statement(
           .explanation, words(WordingHarm.recovery(time: wording.clock.second(problem.end)))))
     }
-    more += SyncDelay(wording).slowedLinks(in: incident).prefix(problem.kind == .down ? 0 : 1).map
-    {
+    more += SyncDelay(wording).slowedLinks(in: incident).prefix(problem.kind == .down ? 0 : 1).map {
       Statement(.explanation, $0, topic: .slowedLink(of: incident.mainProblem?.id))
     }
     return Item(
@@ -110,8 +109,7 @@ struct IncidentCause {
       evidence: problem.evidence)
   }
 
-  private static func name(of problem: Facts.NodeProblem, on nodes: NameList) -> WordingRootCause?
-  {
+  private static func name(of problem: Facts.NodeProblem, on nodes: NameList) -> WordingRootCause? {
     switch problem.kind {
     case .down where problem.pod != nil: nil
     case .down where problem.hasLeft: .removal(nodes: nodes)

@@ -335,7 +335,9 @@ package struct StatusDocument {
   }
 
   /// The cells under their redacted names, sorted by those.
-  package func byShownName(_ cells: [InputText: ClusterStatus.Cell]) -> [(String, ClusterStatus.Cell)] {
+  package func byShownName(_ cells: [InputText: ClusterStatus.Cell]) -> [(
+    String, ClusterStatus.Cell
+  )] {
     cells.map { (words.text($0.key), $0.value) }.sorted { $0.0 < $1.0 }
   }
 

@@ -48,7 +48,8 @@ enum AnalyzeCommand {
         processEnvironment.printMessage(RunWords.fullReport)
       } else if options.outputs.allSatisfy({ $0.path != nil }) {
         // Without the verdict, exit status 1 would look like a failure of the program.
-        processEnvironment.printMessage(ShortAnswerText.verdict(diagnosis, writing.rendering.options))
+        processEnvironment.printMessage(
+          ShortAnswerText.verdict(diagnosis, writing.rendering.options))
       }
     }
     return complete ? ExitStatus(of: diagnosis, options) : .incomplete

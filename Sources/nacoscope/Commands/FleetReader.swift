@@ -97,7 +97,8 @@ struct FleetReader {
     do throws(ReportDecoder.Failure) {
       let report = try ReportDecoder.outline(bytes)
       fleet.add(
-        report, name: report.facts.cluster ?? InputText(name ?? report.facts.commonDirectoryName ?? source),
+        report,
+        name: report.facts.cluster ?? InputText(name ?? report.facts.commonDirectoryName ?? source),
         source: InputText(source)
       )
     } catch {

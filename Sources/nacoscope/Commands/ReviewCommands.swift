@@ -33,10 +33,13 @@ enum DiffCommand {
   static func run(_ options: Options, _ processEnvironment: ProcessEnvironment) -> ExitStatus {
     let reports = options.reports.compactMap { ReportFile.read($0, options, processEnvironment) }
     guard reports.count == 2 else { return .incomplete }
-    let comparison = ReportComparison(reports[0].facts, reports[1].facts, level: options.failOn ?? .warning)
+    let comparison = ReportComparison(
+      reports[0].facts, reports[1].facts, level: options.failOn ?? .warning)
     var writing = ReportWriter(options, processEnvironment)
     let names = (old: InputText(options.reports[0]), new: InputText(options.reports[1]))
-    let complete = writing.write { ReviewDocument(comparison, of: names, old: reports[0], new: reports[1], $0) }
+    let complete = writing.write {
+      ReviewDocument(comparison, of: names, old: reports[0], new: reports[1], $0)
+    }
     guard complete else { return .incomplete }
     guard let level = options.failOn else { return .finished }
     return comparison.hasNew(from: level) ? .findings : .finished

@@ -73,7 +73,8 @@ final class FollowAlerts {
     guard dispatcher.hasReceivers(.programs) else { return }
     open()
     var change = rendering.alert(
-      message.finding, message.finding.texts, message.change, message.evidence, withLine: dispatcher.needsJSONLines)
+      message.finding, message.finding.texts, message.change, message.evidence,
+      withLine: dispatcher.needsJSONLines)
     change.id = message.id
     dispatcher.enqueue(
       change, to: .programs, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
@@ -90,7 +91,9 @@ final class FollowAlerts {
   }
 
   /// Queues the loss or return of a connection for all receivers.
-  func enqueue(connection finding: Facts.Finding, _ texts: ProblemTexts, _ rendering: OutputRenderer) {
+  func enqueue(
+    connection finding: Facts.Finding, _ texts: ProblemTexts, _ rendering: OutputRenderer
+  ) {
     open()
     let change: FindingChange = finding.healed == true ? .healed : .new
     lostConnections.remove(finding.id)

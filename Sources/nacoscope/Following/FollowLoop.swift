@@ -255,7 +255,7 @@ struct FollowLoop: ~Copyable {
     adoptPast(beside: report)
     let moment = moment(of: report, reached: live.run.reached)
     reporter.summarizePast(diagnosis, at: moment)
-    
+
     // The findings that the previous run reported are known only after its logs have been reread.
     if live.run.isPastCheckpoint {
       hasPendingChanges = reporter.reportChanges(

@@ -240,7 +240,8 @@ final class LiveSession {
       report.inputProblems.removeAll { $0.source == InputText(connection.address) }
       report.unreadNodes.removeAll { $0.node == InputText(connection.node) }
       let message = connection.problem(in: report)
-      report.inputProblems.insert(Facts.InputProblem(InputText(connection.node), .error(message)), at: 0)
+      report.inputProblems.insert(
+        Facts.InputProblem(InputText(connection.node), .error(message)), at: 0)
     }
     return report
   }

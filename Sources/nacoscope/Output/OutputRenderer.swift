@@ -44,17 +44,20 @@ struct OutputRenderer {
   func line(_ message: FindingFeed.Message) -> String {
     let finding = message.finding
     return FindingChangeJSON.line(
-      finding, finding.texts, message.change, message.evidence, summary: summaries?.summary(for: finding.id), options)
+      finding, finding.texts, message.change, message.evidence,
+      summary: summaries?.summary(for: finding.id), options)
   }
 
   /// Converts a change of a finding to an alert.
   func alert(
-    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange, _ evidence: [Facts.Evidence],
+    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange,
+    _ evidence: [Facts.Evidence],
     withLine: Bool
   ) -> AlertChange {
     let summary = summaries?.summary(for: finding.id)
     let line =
-      withLine ? FindingChangeJSON.line(finding, texts, change, evidence, summary: summary, options) : ""
+      withLine
+      ? FindingChangeJSON.line(finding, texts, change, evidence, summary: summary, options) : ""
     var alert = AlertChange(finding, texts, change, line: Array(line.utf8), Redactor(options))
     alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
     alert.summary = summary

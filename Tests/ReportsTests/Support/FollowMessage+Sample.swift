@@ -2,8 +2,7 @@
 
 extension FollowMessage {
   /// The message about a finding that stands alone.
-  init(_ finding: Facts.Finding, _ kind: IncidentChange.Kind = .new, of report: Facts = Facts())
-  {
+  init(_ finding: Facts.Finding, _ kind: IncidentChange.Kind = .new, of report: Facts = Facts()) {
     let source = Source(report)
     source.citedIDs = finding.evidence
     let change = IncidentChange(kind, finding, finding.severity, at: finding.start)

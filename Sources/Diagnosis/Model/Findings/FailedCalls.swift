@@ -39,7 +39,6 @@ extension Facts {
     /// The slow stages, in the order in which they happened.
     package var stages: [Stage] = []
 
-
     package var causes: [Cause] { stages.map(\.cause) }
   }
 }

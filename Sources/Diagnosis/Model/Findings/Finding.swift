@@ -90,7 +90,8 @@ extension Facts {
 extension Facts.Finding {
   /// A finding that no rule has made, by which a live run tracks or sends something else.
   package static func marker(
-    id: String = "", rule: String = "", severity: Severity = .info, subject: Facts.Subject = .init(),
+    id: String = "", rule: String = "", severity: Severity = .info,
+    subject: Facts.Subject = .init(),
     nodes: [InputText] = [], interval: Facts.Interval = .init(), healed: Bool? = nil
   ) -> Self {
     Self(

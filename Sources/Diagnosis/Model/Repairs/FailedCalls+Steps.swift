@@ -43,10 +43,14 @@ extension FailedCalls {
   private var hasLoggedStop: Bool { isStopLogged && stoppedAt != nil }
 
   fileprivate func steps(hasAddress: Bool) -> [Step] {
-    var steps = stages.sorted { $0.milliseconds > $1.milliseconds }.flatMap { self.steps(for: $0.cause) }
+    var steps = stages.sorted { $0.milliseconds > $1.milliseconds }.flatMap {
+      self.steps(for: $0.cause)
+    }
     if steps.isEmpty { steps = [stepWithoutSlowStage] }
     guard !hasEmptyList else { return steps }
-    if !hasAddress { steps = steps.map { [.checkBoth, .checkNetwork].contains($0) ? .checkReach : $0 } }
+    if !hasAddress {
+      steps = steps.map { [.checkBoth, .checkNetwork].contains($0) ? .checkReach : $0 }
+    }
     steps.append(retry)
     if missingLogs.contains(.provider) { steps.append(.addProviderLog) }
     return steps

@@ -10,7 +10,9 @@ package struct ResetPeersRequest: Sendable {
 
   /// Nil if an address is not safe in a command.
   init?(members: [String], api: NodeAPI) {
-    guard members.count > 1, members.allSatisfy({ MemberList.urlHost($0) == $0 }) else { return nil }
+    guard members.count > 1, members.allSatisfy({ MemberList.urlHost($0) == $0 }) else {
+      return nil
+    }
     self.members = members
     self.api = api
   }
