@@ -174,7 +174,7 @@ let package = Package(
     tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"]),
     tests("AlertsTests", ["Primitives", "Input", "Diagnosis", "Outputs", "Alerts"]),
     tests(
-      "ReportsTests",
+      "OutputsTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
         "EmbeddedPatterns", "JSON", "Diagnosis", "Live", "Documents", "Wording", "Outputs",

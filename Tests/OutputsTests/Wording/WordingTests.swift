@@ -10,7 +10,7 @@ struct WordingTests {
 
   init() throws {
     let path = String(#filePath).replacing(
-      /Tests\/ReportsTests.*/, with: "texts/reports.yml")
+      /Tests\/OutputsTests.*/, with: "texts/reports.yml")
     let file = try YamlFile(name: path, text: String(contentsOfFile: path, encoding: .utf8))
     entries = try file.entries(of: file.root).flatMap { topic in
       // A plain string refers to another entry.
