@@ -1,12 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("Reports words decisions, and makes none")
+@Suite("Wording and outputs show decisions, and make none")
 struct DecisionTests {
-  /// These read what a stored report or Kubernetes has decided.
-  private static let exempt = [
-    "Reports/JSON/ReportDecoder.swift", "Reports/Lists/Pods/PodStatus.swift",
-  ]
+  private static let folders = ["Documents/", "Wording/", "Outputs/"]
 
   private struct Checker {
     private let text = try? NSRegularExpression(pattern: #""(?:\\.|[^"\\\n])*"|//.*"#)
@@ -52,18 +49,19 @@ struct DecisionTests {
     }
   }
 
-  @Test("No file of Reports assigns a severity, a certainty or a cause")
+  @Test("No file of Documents, Wording or Outputs assigns a severity, a certainty or a cause")
   func sources() throws {
     let paths = try FileManager.default.subpathsOfDirectory(atPath: SourceFile.root.path).filter {
-      $0.hasPrefix("Reports/") && $0.hasSuffix(".swift") && !$0.hasSuffix("+Generated.swift")
-        && !Self.exempt.contains($0)
+      path in
+      Self.folders.contains(where: path.hasPrefix) && path.hasSuffix(".swift")
+        && !path.hasSuffix("+Generated.swift")
     }
     #expect(paths.count > 100)
     let checker = Checker()
     for path in paths {
       let source = try String(contentsOf: SourceFile.root.appending(path: path), encoding: .utf8)
       let violations = try checker.violations(in: source)
-      #expect(violations.isEmpty, "\(path): decide this in Assessing")
+      #expect(violations.isEmpty, "\(path): decide this in Diagnosis")
     }
   }
 
@@ -75,7 +73,7 @@ struct DecisionTests {
       ("problem.minSeverity =\n  stops\n  ? worst : least\n", 1), ("made.cause = .restart\n", 1),
       ("entry.severity = max(one, other)\n", 1), ("Issue(isCertain: count > 1)", 1),
       ("Finding(severity: one.severity, title: .none)", 0), ("let isCertain = a && b\n", 0),
-      ("if one.severity == .critical {}", 0), ("func tone(severity: Report.Severity) {}", 0),
+      ("if one.severity == .critical {}", 0), ("func tone(severity: Detectors.Severity) {}", 0),
     ])
   func detection(source: String, count: Int) throws {
     #expect(try Checker().violations(in: source).count == count)

@@ -3,12 +3,15 @@ import Testing
 
 @Suite("Durations are defined in the Timing layer, or named as our own")
 struct DurationTests {
-  private static let folders = ["Analysis/Cluster/", "Detectors/", "Assessing/", "Reports/"]
+  private static let folders = [
+    "Analysis/Cluster/", "Detectors/", "JSON/", "Diagnosis/", "Live/", "Documents/", "Wording/",
+    "Outputs/",
+  ]
   /// The files whose large numbers are ports, bytes, pixels or units of time.
   private static let exempt = [
     "/MemberPort.swift", "/ClientVisibilityMap.swift",
-    "/Registry+Conditions.swift", "/NodeTimeFormatter.swift",
-    "Reports/Writers/", "+Generated.swift",
+    "/Registry+Conditions.swift", "/NodeTimeFormatter.swift", "/RoundedDuration.swift",
+    "Documents/Writers/", "/HTMLReport", "/SVGChartRenderer.swift", "+Generated.swift",
   ]
 
   private struct Checker {
@@ -46,7 +49,7 @@ struct DurationTests {
     }
   }
 
-  @Test("Cluster, Detectors, Assessing and Reports have no duration as a bare number")
+  @Test("Cluster and the modules from Detectors to Outputs have no duration as a bare number")
   func sources() throws {
     let paths = try FileManager.default.subpathsOfDirectory(atPath: SourceFile.root.path)
       .filter { path in

@@ -22,8 +22,9 @@ struct InputTextTests {
   @Test("Only code that parses, hashes or opens files reads unredacted text")
   func unredacted() throws {
     let allowed = """
-      /InputText. /Redactor. /AdviceFormatter. Messages/ Assessing/Model/ Reports/Model/ Reports/Building/
-      Reports/Lists/ Assessing/Answers/ Pipeline/ /LiveIncident. /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
+      /InputText. /Redactor. /AdviceFormatter. /FailedCallsWording. Documents/Messages/
+      Diagnosis/Model/ Diagnosis/FromLogs/ Diagnosis/Lists/ Diagnosis/Answers/ Diagnosis/Sightings/ /NameFilter.
+      Pipeline/ /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
       """
     #expect(try users(of: "unredacted", besides: allowed) == [])
   }
@@ -36,12 +37,11 @@ struct InputTextTests {
 
   @Test("No logic reads English")
   func english() throws {
-    let localisation = "/Bilingual. /Language. GeneratePatterns/ Messages/ /Localizer."
+    let localisation = "/Bilingual. /Language. GeneratePatterns/ Documents/Messages/"
     let defaults = "/RenderOptions. /Options. /AlertReceiver. /Completion."
     let writers =
       "/JSONWriter. /EventDatabase. /AlertChange. /CatalogCommand. /YamlFile. /LineFormat."
-    let operationIDs = "/ReportBuilder+Parts."
     #expect(
-      try users(of: "en", besides: "\(localisation) \(defaults) \(writers) \(operationIDs)") == [])
+      try users(of: "en", besides: "\(localisation) \(defaults) \(writers)") == [])
   }
 }

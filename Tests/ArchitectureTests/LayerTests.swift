@@ -4,9 +4,9 @@ import Testing
 @Suite("A layer uses only the types of the layers that it is allowed to use")
 struct LayerTests {
   /// The layers in the order of the data flow, each with the layers that it may use.
-  private static let layers = earlyLayers.map { ($0, $1) } + reportLayers
-
-  private static let earlyLayers: KeyValuePairs<String, Set<String>> = [
+  ///
+  /// The later modules have no layers inside, and Package.swift keeps them in order.
+  private static let layers: KeyValuePairs<String, Set<String>> = [
     "Bytes": [],
     "Collections": ["Bytes"],
     "Digest": [],
@@ -19,7 +19,7 @@ struct LayerTests {
     "Timing": [],
     "Records": ["Bytes", "Pcre", "Secrets", "Recognition"],
     "Patterns": ["Bytes", "Digest", "Pcre", "Yaml", "Recognition", "Records"],
-    "Events": ["Bytes", "Pcre", "Recognition", "Records", "Patterns"],
+    "Events": ["Bytes", "Pcre", "Secrets", "Recognition", "Records", "Patterns"],
     "Timelines": ["Bytes", "Timing", "Recognition", "Records", "Events"],
     "Cluster": [
       "Bytes", "Collections", "Timing", "Pcre", "Recognition", "Records", "Events", "Timelines",
@@ -28,20 +28,7 @@ struct LayerTests {
       "Bytes", "Collections", "Timing", "Recognition", "Records", "Patterns", "Events", "Timelines",
       "Cluster",
     ],
-    "Messages": ["Bytes", "Secrets"],
-    "Assessing": [
-      "Bytes", "Collections", "Digest", "Secrets", "Timing", "Recognition", "Records", "Events",
-      "Cluster", "Detectors", "Messages",
-    ],
   ]
-
-  /// The folders of `Reports`, each of which may use those before it and every earlier module.
-  private static let reportLayers = """
-    Escaping Masking Model Localization Document Writers JSONSyntax Building Lists Incidents Sections Chart
-    Statements Answer Appendix PostMortem Status Following Screen JSON Output Review
-    """.split(whereSeparator: \.isWhitespace).reduce(into: [(String, Set<String>)]()) {
-      $0.append(("Reports/\($1)", Set($0.map(\.0) + earlyLayers.map(\.key))))
-    }
 
   /// The layer of a file under `Sources`; nil for later modules, and for the texts that a module's layers share.
   private static func layer(of path: String) -> String? {
@@ -49,26 +36,19 @@ struct LayerTests {
     switch parts[0] {
     case "Primitives", "Analysis": return parts.count > 2 ? parts[1] : nil
     case "Input": return parts.count == 2 ? nil : parts[1] == "Preprocessing" ? parts[1] : parts[0]
-    case "Detectors", "Messages", "Assessing": return parts[0]
-    case "Reports": return parts.count > 2 ? "Reports/" + parts[1] : nil
+    case "Detectors": return parts[0]
     default: return nil
     }
   }
 
   /// References to a top-level type of a layer that is not allowed, as `file: Type of Layer`.
-  ///
-  /// Within `Reports`, where one type is extended in many folders, the members of those extensions count too.
   private func violations(in files: [SourceFile]) -> [String] {
     Self.layers.flatMap { layer, allowed in
       let usable = files.filter { $0.layer == layer || allowed.contains($0.layer) }
-      let visible = Set(usable.flatMap(\.topLevelTypes) + usable.flatMap(\.declaredNames))
+      let visible = Set(usable.flatMap(\.topLevelTypes))
       var hidden: [String: String] = [:]
-      // The compiler keeps the earlier modules from using `Reports`.
-      for file in files where file.layer.hasPrefix("Reports") == layer.hasPrefix("Reports") {
-        let members = layer.hasPrefix("Reports") ? file.extensionMembers : []
-        for name in file.topLevelTypes.union(members).subtracting(visible) {
-          hidden[name] = file.layer
-        }
+      for file in files {
+        for name in file.topLevelTypes.subtracting(visible) { hidden[name] = file.layer }
       }
       let own = files.filter { $0.layer == layer }
       // A nested type may have the name of another layer's type.
@@ -92,7 +72,7 @@ struct LayerTests {
             text: try Data(contentsOf: SourceFile.root.appendingPathComponent(path)))
         }
       }
-    let (found, listed) = (Set(files.map(\.layer)), Set(Self.layers.map(\.0)))
+    let (found, listed) = (Set(files.map(\.layer)), Set(Self.layers.map(\.key)))
     #expect(found == listed)
     let violations = violations(in: files)
     #expect(violations.isEmpty)
@@ -113,12 +93,8 @@ struct LayerTests {
       ("Analysis/Events/A.swift", "package struct Late {}"),
       ("Primitives/Bytes/B.swift", "let text = \"\\(Late())\""),
       ("Primitives/Bytes/C.swift", "let text = \"Late\" // Late"),
-      ("Reports/Answer/D.swift", "extension Report {\n  func lead() {}\n}"),
-      ("Reports/Model/E.swift", "extension Report {\n  var text: Int { lead() }\n}"),
     ].map { SourceFile(path: $0, layer: Self.layer(of: $0) ?? "", text: Data($1.utf8)) }
     #expect(
-      violations(in: files) == [
-        "Primitives/Bytes/B.swift: Late of Events", "Reports/Model/E.swift: lead of Reports/Answer",
-      ])
+      violations(in: files) == ["Primitives/Bytes/B.swift: Late of Events"])
   }
 }
