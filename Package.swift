@@ -172,7 +172,8 @@ let package = Package(
     tests(
       "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
     tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"]),
-    tests("AlertsTests", ["Primitives", "Input", "Diagnosis", "Outputs", "Alerts"]),
+    tests(
+      "AlertsTests", ["Primitives", "Input", "Detectors", "JSON", "Diagnosis", "Outputs", "Alerts"]),
     tests(
       "OutputsTests",
       [
@@ -182,14 +183,14 @@ let package = Package(
     tests(
       "ArgumentsTests",
       [
-        "ProcessSupport", "Primitives", "Input", "Explaining", "Diagnosis", "Outputs", "Export",
-        "Pipeline", "Arguments", "nacoscope",
+        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Diagnosis",
+        "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
       ]),
     tests(
       "NacoscopeTests",
       [
-        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Diagnosis",
-        "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
+        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "JSON",
+        "Diagnosis", "Wording", "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
       ]),
   ]
 )

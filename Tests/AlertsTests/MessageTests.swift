@@ -1,6 +1,7 @@
 import Detectors
 import Foundation
 import Input
+import JSON
 import Primitives
 import Testing
 

@@ -1,5 +1,5 @@
-import Detectors
 import Arguments
+import Detectors
 import Foundation
 import Primitives
 import Synchronization
@@ -56,7 +56,8 @@ struct CommandTests {
   {
     var found = report(hasTask ? .notice : .warning)
     found.findings[0].healed = true
-    var open = Facts.UnresolvedIssue()
+    var open = Facts.UnresolvedIssue(
+      observation: .protected, repair: .own(Remedy(step: .checkRealHealth)))
     open.isCertain = true
     found.unresolvedIssues = hasTask ? [open] : []
     #expect(run(words + ["logs"], FakeEngine(report: found)) == expected)
@@ -95,10 +96,9 @@ struct CommandTests {
 
   @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {
     var troubled = report(.critical)
-    var trouble = Facts.InputProblem("", Message())
-    trouble.source = "n1/x\u{1b}[2J.gz"
-    trouble.message = Bilingual(en: "cut short", zh: "不完整").message
-    troubled.inputProblems = [trouble]
+    troubled.inputProblems = [
+      Facts.InputProblem("n1/x\u{1b}[2J.gz", .error(Bilingual(en: "cut short", zh: "不完整")))
+    ]
     #expect(run(["logs"], FakeEngine(report: troubled)) == .incomplete)
     #expect(desk.err == "n1/x\\u{1b}[2J.gz: cut short\n")
     let quiet = FakeProcess()
@@ -176,20 +176,20 @@ struct CommandTests {
   func follow() {
     var finding = Facts.Finding()
     finding.rule = "sync-delay"
-    finding.title = Bilingual(en: "10.0.1.21 came late", zh: "10.0.1.21 晚到").message
+    finding.origin = .rule(.init(loggedSubject: .init(ip: "10.0.1.21")))
     let announce: @Sendable (FollowSession) -> Void = { [finding] session in
       var (feed, report) = (FollowFeed(), Facts())
       report.findings = [finding]
-      _ = feed.update(report, at: FollowMoment(of: report), deliver: session.announce)
+      _ = feed.update(Diagnosis(report), at: FollowMoment(of: report), deliver: session.announce)
     }
     var engine = FakeEngine(following: announce)
     #expect(run(["follow", "logs"], engine) == .finished)
-    #expect(desk.out.contains("10.0.1.21 came late [sync-delay, "))
+    #expect(desk.out.contains("the change of 10.0.1.21 late [sync-delay, "))
     #expect(!desk.out.contains("# "))
     let asked = FakeProcess()
     let words = ["follow", "logs", "-o", "-", "--mask", "addresses"]
     #expect(Nacoscope.run(asked.processEnvironment(words), engine) == .finished)
-    #expect(asked.out.contains(#/ip-[0-9a-v]{7} came late/#) && asked.out.contains("\n# "))
+    #expect(asked.out.contains(#/ip-[0-9a-v]{7} late/#) && asked.out.contains("\n# "))
     let closed = FakeProcess()
     closed.closed.store(true, ordering: .relaxed)
     engine.following = { session in

@@ -1,8 +1,9 @@
 import Analysis
-import Primitives
 import Outputs
+import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import nacoscope
 
 @Suite("Messages about lost connections")
@@ -42,10 +43,12 @@ struct ConnectionReporterTests {
     var alerted: [String] = []
     let session = FollowSession(
       reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },
-      alertConnection: { alerted += $0.nodes.affected.map(\.unredacted) },
+      alertConnection: { finding, _ in alerted += finding.nodes.affected.map(\.unredacted) },
       processEnvironment: FakeProcess().processEnvironment([]))
     var (reporter, report) = (ConnectionReporter(session), Facts())
-    report.nodeProblems = [Facts.NodeProblem(kind: .down, nodes: ["b"])]
+    let outage = NodeProblem(
+      kind: .down, nodes: [], began: Instant(0), ended: Instant(0), isOver: false, verdict: .proved)
+    report.nodeProblems = [Facts.NodeProblem(.init(problem: outage, nodes: ["b"], durationMs: 0))]
     reporter.recordOutages(in: report)
     let lost = ["a", "b", "nacos://lb"].map {
       NodeConnection(node: $0, address: $0, state: .lost, since: 0)
@@ -64,7 +67,8 @@ struct ConnectionReporterTests {
     var alerts: [Facts.Finding] = []
     let session = FollowSession(
       reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },
-      alertConnection: { alerts.append($0) }, processEnvironment: process.processEnvironment([]))
+      alertConnection: { finding, _ in alerts.append(finding) },
+      processEnvironment: process.processEnvironment([]))
     var reporter = ConnectionReporter(session)
     let lost = NodeConnection(
       node: "b", address: "ssh://b", state: .lost, since: 1_800_000_000_000, reason: "timed out")

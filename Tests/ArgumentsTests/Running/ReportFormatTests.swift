@@ -9,12 +9,12 @@ import Testing
 
 @Suite("Every report format is safe to display and is recognised as nacoscope output")
 struct ReportFormatTests {
-  /// A report with one finding that uses `text` as its title, text and node name.
+  /// A report with one finding whose title and text quote `text` as a subscriber and as a node name.
   private static func report(_ text: String) -> Facts {
     var finding = Facts.Finding()
     finding.severity = .warning
-    finding.title = Bilingual(en: text, zh: text).message
-    finding.text = finding.title
+    finding.rule = Rule.pushFailed.rawValue
+    finding.origin = .rule(.init(detail: InputText(text)))
     finding.nodes.affected = [InputText(text)]
     var report = Facts()
     report.findings = [finding]
@@ -27,7 +27,7 @@ struct ReportFormatTests {
     var options = RenderOptions()
     options.language = language
     var bytes: [UInt8] = []
-    format.render(report, options) { piece in
+    format.render(Diagnosis(report), options) { piece in
       bytes += piece
       return true
     }

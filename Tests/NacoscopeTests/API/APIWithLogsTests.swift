@@ -1,8 +1,10 @@
-import Primitives
 import Foundation
+import JSON
+import Primitives
 import Sweeps
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("The answers of the nodes and their logs give one result")

@@ -75,7 +75,8 @@ enum ApplicationLogs {
         try text.write(to: file, atomically: true, encoding: .utf8)
       }
       return ShortAnswerText.render(
-        Analysis().report(words: [(name.map(folder.appendingPathComponent) ?? folder).path])
+        Diagnosis(
+          Analysis().report(words: [(name.map(folder.appendingPathComponent) ?? folder).path]))
       )
       .split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }

@@ -1,8 +1,11 @@
 import Detectors
 import Foundation
-import Primitives
+import JSON
 import Outputs
+import Primitives
 import Testing
+
+@testable import Diagnosis
 
 @Suite("Programs and assistants get a compact answer")
 struct AssistantTests {
@@ -15,7 +18,7 @@ struct AssistantTests {
       for (fixture, language) in Fixture.all.flatMap({ [($0, Language.en), ($0, .zh)] }) {
         var options = RenderOptions()
         options.language = language
-        let bytes = AnswerJSON.bytes(fixture.report, options)
+        let bytes = AnswerJSON.bytes(Diagnosis(fixture.report), options)
         let tasks = try JSONValue(reading: bytes)["tasks"]?.elements ?? []
         #expect(bytes.count <= 4096 && tasks.isEmpty == fixture.report.tasks.isEmpty, "\(fixture)")
         #expect(
@@ -35,15 +38,19 @@ struct AssistantTests {
   func crowded() throws {
     var report = Self.fixture.report
     let text = String(repeating: "\u{1}", count: 5_000)
-    let (long, first) = (Message(text), try #require(report.unresolvedIssues.first))
+    let (long, first) = (InputText(text), try #require(report.unresolvedIssues.first))
     report.unresolvedIssues = (0..<50).map { number in
       var open = first
       open.reason = .failed
-      (open.nodes, open.text, open.command) = (["\(number)"], long, InputText(long.en))
+      (open.nodes, open.subject.service) = (["\(number)"], long)
+      open.observation = .listedBySome(others: [long], isOffline: false)
+      open.request = .list(ListRequest(open.subject, addresses: ["n1"], api: report.api))
       return open
     }
-    report.inputProblems = (0..<50).map { Facts.InputProblem(InputText(long.en + "\($0)"), long) }
-    let bytes = AnswerJSON.bytes(report, RenderOptions())
+    report.inputProblems = (0..<50).map {
+      Facts.InputProblem("\(long)\($0)", .error(Bilingual(text)))
+    }
+    let bytes = AnswerJSON.bytes(Diagnosis(report), RenderOptions())
     let answer = try JSONValue(reading: bytes)
     #expect(bytes.count <= 4096)
     #expect(answer["more"]?["tasks"]?.integer == 50 - Int64(answer["tasks"]?.elements.count ?? 0))

@@ -1,12 +1,13 @@
 import Analysis
-import Primitives
 import Export
 import Foundation
 import Input
+import Primitives
 import Testing
 
-@testable import Pipeline
+@testable import Diagnosis
 @testable import Outputs
+@testable import Pipeline
 
 @Suite("Consumers in the chart, in trace and events, and as the subject of a question")
 struct ConsumerViewTests {
@@ -93,10 +94,10 @@ struct ConsumerViewTests {
     let timeline = try #require(report.timelines.first)
     #expect(report.timelines.count == 1 && timeline.consumers.map(\.name) == ["cart", "shop"])
     #expect(timeline.nodes[0].periods.suffix(2).map(\.state) == [.shown, .gone])
-    let late = unwrapped(ShortAnswerText.render(report.about("cart")))
+    let late = unwrapped(ShortAnswerText.render(Diagnosis(report.about("cart"))))
     #expect(
       late.contains("cart kept 10.9.0.4:81 (pay) until 10:07:00; shop dropped it by 10:02:00."))
-    let prompt = unwrapped(ShortAnswerText.render(report.about("shop")))
+    let prompt = unwrapped(ShortAnswerText.render(Diagnosis(report.about("shop"))))
     #expect(prompt.contains("It last dropped 10.9.0.4:81") && !prompt.contains("kept"))
   }
 
@@ -104,7 +105,8 @@ struct ConsumerViewTests {
   func neverDropped() throws {
     let report = try analyze(["cart": Self.consumerLog(drops: nil)]).report
     #expect(
-      ShortAnswerText.render(report.about("cart")).hasPrefix("● cart may still call 10.9.0.4"))
+      ShortAnswerText.render(Diagnosis(report.about("cart"))).hasPrefix(
+        "● cart may still call 10.9.0.4"))
   }
 
   @Test("Similar consumers share a track, except the one that was asked about")
@@ -113,7 +115,8 @@ struct ConsumerViewTests {
     for number in 1...8 { logs["shop\(number)"] = Self.consumerLog(drops: "10:02:00") }
     let report = try analyze(logs).report
     func tracks(_ report: Facts) -> [TimelineChart.NodeTrack] {
-      ChartBuilder(Wording(report, RenderOptions())).chart(of: report.timelines)?.rows.first?
+      ChartBuilder(Wording(Diagnosis(report), RenderOptions())).chart(of: report.timelines)?.rows
+        .first?
         .strips ?? []
     }
     #expect(tracks(report).map(\.title.plainText) == ["nacos1", "cart", "shop1 +7"])
@@ -183,7 +186,7 @@ struct ConsumerViewTests {
     let whole = Fixture("clicked-node-behind").report
     let report = whole.about(InputText(word))
     #expect(whole.mentions(InputText(word)) && report.nodeProblems.map(\.kind) == [.portClosed])
-    let text = unwrapped(ShortAnswerText.render(report))
+    let text = unwrapped(ShortAnswerText.render(Diagnosis(report)))
     #expect(
       text.contains(
         "app-web gets its lists from node3 and kept 10.77.0.112:8080 (orders) until 05:05:11; app-gateway dropped it by 05:04:24."

@@ -1,6 +1,8 @@
+import Analysis
 import Detectors
-import Analysis; import Primitives
 import Foundation
+import JSON
+import Primitives
 import Testing
 
 @testable import Diagnosis
@@ -20,7 +22,7 @@ struct DiffTests {
     finding.healed = healed
     finding.subject.ip = InputText(ip)
     finding.subject.port = 8080
-    finding.title = Bilingual(en: "\(ip) came late", zh: "\(ip) 晚到").message
+    finding.origin = .rule(.init(loggedSubject: finding.subject))
     finding.interval = Facts.Interval(from: at(minute), to: at(minute + 1))
     return finding
   }
@@ -114,10 +116,12 @@ struct DiffTests {
   @Test("a problem that an older release could not report is not new")
   func older() throws {
     var new = report([finding("f-1", .warning, healed: true)])
-    var cut = Facts.NodeProblem()
-    cut.id = "d-1"
-    cut.kind = .cutOff
-    cut.nodes = ["node1"]
+    let found = NodeProblem(
+      kind: .cutOff, nodes: [], began: Instant(at(1)), ended: Instant(at(2)), isOver: false,
+      verdict: .possible)
+    let origin = Facts.NodeProblem.Origin.observed(
+      .init(problem: found, nodes: ["node1"], durationMs: 60_000))
+    var cut = Facts.NodeProblem(id: "d-1", kind: .cutOff, nodes: ["node1"], origin: origin)
     cut.findings = ["f-1"]
     new.nodeProblems = [cut]
     try ScratchDirectory.with { folder in

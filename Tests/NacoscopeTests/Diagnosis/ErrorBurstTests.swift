@@ -1,6 +1,7 @@
 import Foundation
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("A burst of unknown errors on all nodes of a healthy cluster")
@@ -55,7 +56,7 @@ struct ErrorBurstTests {
         let after = Recording.report(of: root, until: Self.time(end + 180))
         #expect(after.tasks.isEmpty, "seed \(seed)")
         for report in [during, after] {
-          let all = IncidentGrouping(report.assessment).occurrences
+          let all = Diagnosis(report).occurrences
           let errors = all.map { $0.findings.count { $0.variant.hasSuffix("unknown") } }
           #expect(errors.count { $0 > 0 } == 1 && errors.max() ?? 0 >= 6, "seed \(seed): \(errors)")
         }

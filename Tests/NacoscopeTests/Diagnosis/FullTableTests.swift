@@ -41,11 +41,11 @@ struct FullTableTests {
   func verdict() {
     let fixture = Fixture("healthy-2.3.2")
     let cramped = Self.crampedReport(fixture)
-    let text = ShortAnswerText.render(cramped).split(whereSeparator: \.isWhitespace)
+    let text = ShortAnswerText.render(Diagnosis(cramped)).split(whereSeparator: \.isWhitespace)
       .joined(separator: " ")
     #expect(text.contains("No tasks found, but the answer is not complete."))
     #expect(text.contains("Not analysed in full: the table"))
-    #expect(ExitStatus(of: cramped, failOn: .warning) == .incomplete)
-    #expect(ExitStatus(of: fixture.report, failOn: .warning) == .finished)
+    #expect(ExitStatus(of: Diagnosis(cramped), Options()) == .incomplete)
+    #expect(ExitStatus(of: Diagnosis(fixture.report), Options()) == .finished)
   }
 }

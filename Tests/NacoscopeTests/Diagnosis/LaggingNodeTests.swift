@@ -2,12 +2,14 @@ import Detectors; import Primitives
 import Foundation
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("An offline that one node did not apply, on real servers")
 struct LaggingNodeTests {
   private func answer(_ report: Facts) -> String {
-    ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    ShortAnswerText.render(Diagnosis(report)).split(whereSeparator: \.isWhitespace).joined(
+      separator: " ")
   }
 
   @Test("The answer says which node kept the instance, for how long, and why")

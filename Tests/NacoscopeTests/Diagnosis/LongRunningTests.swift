@@ -12,7 +12,8 @@ struct LongRunningTests {
   private static let fixture = Fixture("long-running")
 
   private func answer(_ report: Facts) -> String {
-    ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    ShortAnswerText.render(Diagnosis(report)).split(whereSeparator: \.isWhitespace).joined(
+      separator: " ")
   }
 
   @Test("The answer sums up the wrong listings with their services, node and duration")

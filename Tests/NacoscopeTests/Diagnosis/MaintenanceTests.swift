@@ -8,8 +8,8 @@ import Testing
 @Suite("Maintenance is a notice, unless it does harm or a member stays away")
 struct MaintenanceTests {
   private func titles(_ report: Facts) -> [String] {
-    FindingGrouping.incidents(of: report).map {
-      "\($0.severity) \($0.title.text(in: .en).unredacted)"
+    FindingGroup.all(in: Diagnosis(report)).map {
+      "\($0.incident.severity) \($0.title.text(in: .en).unredacted)"
     }
   }
 
@@ -20,14 +20,14 @@ struct MaintenanceTests {
       let midway = Recording.report(of: root, until: "2026-12-19 07:56:00")
       #expect(titles(midway) == ["notice Rolling restart: 1 of 3 nodes done"])
       #expect(
-        midway.tasks.map(\.isCertain) == [false] && midway.assessment.severities.all == .notice)
+        midway.tasks.map(\.isCertain) == [false] && Diagnosis(midway).severities.all == .notice)
       let whole = Recording.report(of: root)
       // HTTP instances that send their heartbeats to a single node expire while it is away.
       #expect(
         titles(whole).first?.hasPrefix("critical Rolling restart: 3 of 3 nodes done; 8 instances")
           == true)
       #expect(whole.nodeProblems.allSatisfy { $0.minSeverity == .notice })
-      let sections = Wording(whole, RenderOptions())
+      let sections = Wording(Diagnosis(whole), RenderOptions())
       let summary = IncidentSummary(try #require(sections.incidents.first), sections)
       #expect(summary.text.plainText.contains("Deploys are safe again from 08:00:23."))
     }

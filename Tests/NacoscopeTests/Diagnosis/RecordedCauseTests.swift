@@ -236,6 +236,6 @@ struct RecordedCauseTests {
     let failing = report.nodeProblems.last?.reach.filter { $0.distro == .fails }
     #expect(
       failing?.count == 4 && failing?.allSatisfy { [$0.from, $0.to].contains("10.0.0.3") } == true)
-    #expect(MarkdownReport.render(report).contains("| 10.0.0.3 | FAILS | FAILS | – |"))
+    #expect(MarkdownReport.render(Diagnosis(report)).contains("| 10.0.0.3 | FAILS | FAILS | – |"))
   }
 }

@@ -145,7 +145,7 @@ struct RuleTests {
     let logs = Fixture.package.appendingPathComponent(
       "Tests/accuracy/field/members/peers-do-not-answer/in")
     #expect(
-      MarkdownReport.render(Analysis().report([logs]), .withAppendix).contains(
+      MarkdownReport.render(Diagnosis(Analysis().report([logs])), .withAppendix).contains(
         "do not show which releases the nodes run. For 3 min"))
   }
 

@@ -46,7 +46,7 @@ extension LoggedErrorTests {
     ]
     )
     #expect(report.tasks.isEmpty && Self.errors(report).count == 1)
-    #expect(ShortAnswerText.render(report).contains("WHAT HAPPENED"))
+    #expect(ShortAnswerText.render(Diagnosis(report)).contains("WHAT HAPPENED"))
   }
 
   private static let request =

@@ -99,7 +99,7 @@ extension LoggedErrorTests {
     let report = try Self.report(["nacos.log": StandaloneServerLogs.log(log)])
     #expect(report.tasks.map(\.isCertain) == [true])
     #expect(Self.errors(report).filter { $0.healed == true }.map(\.severity) == [.warning])
-    #expect(ShortAnswerText.render(report).contains("start failed"))
+    #expect(ShortAnswerText.render(Diagnosis(report)).contains("start failed"))
   }
 
   @Test("A lasting error stays certain despite a pause just before the end")

@@ -75,8 +75,9 @@ extension LoggedErrorTests {
         + "nohup: failed to run command '/opt/my': No such file or directory\n",
     ])
     #expect(report.tasks.map(\.isCertain) == [count == 3])
-    let answer = ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(
-      separator: " ")
+    let answer = ShortAnswerText.render(Diagnosis(report)).split(whereSeparator: \.isWhitespace)
+      .joined(
+        separator: " ")
     #expect(answer.contains("no time given") && answer.contains("has no date") == (count == 2))
     #expect(report.span.to == report.span.from.map { $0 + Int64(lines[count - 1].0) * 1_000 })
   }
@@ -203,7 +204,8 @@ extension LoggedErrorTests {
   func longAgo(_ day: String) throws {
     let last = Self.line(3_000, "INFO a").replacing("-05-01", with: "-05-\(day)")
     let failed = Self.line(0, "ERROR [master-db] master db not found.")
-    let answer = ShortAnswerText.render(try Self.report(["nacos-persistence.log": failed + last]))
+    let answer = ShortAnswerText.render(
+      Diagnosis(try Self.report(["nacos-persistence.log": failed + last])))
     #expect(answer.contains("no database") && answer.contains("Log in") == (day == "01"))
   }
 
@@ -218,7 +220,7 @@ extension LoggedErrorTests {
         [(0, "INFO a"), (600, Self.begin), (606, Self.up)] + (7...77).map { (100 * $0, "INFO b") }),
     ])
     #expect(report.tasks.isEmpty && Self.errors(report).map(\.isOngoing) == [true])
-    #expect(ShortAnswerText.render(report).contains("statement to the database"))
+    #expect(ShortAnswerText.render(Diagnosis(report)).contains("statement to the database"))
   }
 
   @Test("One message with two reasons is two entries")
@@ -228,7 +230,8 @@ extension LoggedErrorTests {
       (0, "\(tried)\nUnknown database 'a'"), (600, "\(tried)\nAccess denied for user 'a'@'b'"),
       (3_000, "INFO a"),
     ]
-    let answer = ShortAnswerText.render(try Self.report(["nacos-persistence.log": Self.log(lines)]))
+    let answer = ShortAnswerText.render(
+      Diagnosis(try Self.report(["nacos-persistence.log": Self.log(lines)])))
     #expect(answer.ranges(of: "no database").count == 2 && !answer.contains("similar"))
   }
 
@@ -313,6 +316,7 @@ extension LoggedErrorTests {
       "nacos.log": runs + Self.line(0, "INFO b").replacing("-05-01", with: "-05-04"),
       "naming-server.log": Self.log(naming),
     ])
-    #expect(report.tasks.isEmpty && ShortAnswerText.render(report).contains("still have none"))
+    #expect(
+      report.tasks.isEmpty && ShortAnswerText.render(Diagnosis(report)).contains("still have none"))
   }
 }

@@ -427,7 +427,7 @@ struct LoggedErrorTests {
   func brief() throws {
     let report = try Self.report(["nacos-cluster.log": Self.unreached])
     #expect(Self.errors(report).map(\.severity) == [.notice])
-    let answer = ShortAnswerText.render(report)
+    let answer = ShortAnswerText.render(Diagnosis(report))
     #expect(answer.contains("TO CHECK") && answer.contains("10.0.0.2"))
     #expect(answer.contains("too few lines") && !answer.contains("LEFT TO DO"))
   }
@@ -438,7 +438,7 @@ struct LoggedErrorTests {
     let report = try Self.report(["nacos-cluster.log": Self.unreached + later])
     let found = Self.errors(report)
     #expect(found.map(\.severity) == [.notice] && found.first?.healed == true)
-    #expect(ShortAnswerText.render(report).contains("WHAT HAPPENED"))
+    #expect(ShortAnswerText.render(Diagnosis(report)).contains("WHAT HAPPENED"))
   }
 
   @Test("A periodic error becomes a task to check when its next occurrence is overdue")
@@ -450,7 +450,7 @@ struct LoggedErrorTests {
       let later = Self.line(end, "INFO clearConfigHistory start")
       let banner = "\n         ,--.\n   ,--,:  : |       Nacos 2.4.3\n\n" + Self.line(1, "INFO x")
       let logs = ["nacos-persistence.log": log + later, "start.out": banner]
-      return ShortAnswerText.render(try Self.report(logs))
+      return ShortAnswerText.render(Diagnosis(try Self.report(logs)))
     }
     #expect(try answer(65).contains("LEFT TO DO"))
     #expect(try answer(110).contains("TO CHECK"))

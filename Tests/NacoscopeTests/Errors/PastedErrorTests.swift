@@ -496,7 +496,7 @@ struct PastedErrorTests {
     return try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("paste.txt")
       try Data((text + "\n").utf8).write(to: file)
-      return ShortAnswerText.render(Analysis().report(words: [file.path]), options)
+      return ShortAnswerText.render(Diagnosis(Analysis().report(words: [file.path])), options)
     }.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 

@@ -15,8 +15,10 @@ enum StandaloneServerLogs {
   }
 
   static func answer(_ logs: [String: String]) throws -> String {
-    ShortAnswerText.render(try LoggedErrorTests.report(logs)).split(whereSeparator: \.isWhitespace)
-      .joined(separator: " ")
+    ShortAnswerText.render(Diagnosis(try LoggedErrorTests.report(logs))).split(
+      whereSeparator: \.isWhitespace
+    )
+    .joined(separator: " ")
   }
 
   /// A start at `second`, and a line every 20 s until `end`.

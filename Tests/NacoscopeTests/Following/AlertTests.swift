@@ -1,6 +1,7 @@
 import Foundation
-import ProcessSupport
+import JSON
 import Outputs
+import ProcessSupport
 import Sweeps
 import Testing
 

@@ -20,7 +20,7 @@ struct FollowMessagesTests {
     var messages: [(reached: Int64, text: String)] = []
     func update(_ report: Facts, reached: Int64?) {
       _ = feed.update(
-        report, at: FollowMoment(of: report, reached: reached, isLast: reached == nil),
+        Diagnosis(report), at: FollowMoment(of: report, reached: reached, isLast: reached == nil),
         deliver: {
           messages.append((report.span.to ?? 0, $0.text(RenderOptions())))
           return true

@@ -1,11 +1,12 @@
-import Primitives
 import Foundation
 import Input
 import Pipeline
+import Primitives
 import Sweeps
 import Testing
 
 @testable import Outputs
+@testable import Wording
 
 @Suite("follow forgets what is over, and nothing else")
 struct RetentionTests {
@@ -29,7 +30,7 @@ struct RetentionTests {
       whole = run.finishedResults.completing(report)
       let moment = FollowMoment(of: report, reached: run.reached, retentionMs: run.plan.retentionMs)
       var new: [String] = []
-      _ = incidents.update(report, at: moment) {
+      _ = incidents.update(Diagnosis(report), at: moment) {
         // The date is shown only while the report covers several days.
         new.append($0.text(RenderOptions()).replacing(#/\d{4}-\d\d-\d\d\s/#, with: ""))
         return true
@@ -39,7 +40,7 @@ struct RetentionTests {
         return true
       }
       messages += new
-      run.markReported(report)
+      run.markReported(Diagnosis(report))
     }
   }
 
@@ -181,7 +182,7 @@ struct RetentionTests {
     #expect(report.operations.contains { $0.id == issue.operation })
     let ip = try #require(issue.subject.ip)
     #expect(report.evidence.read(issue.evidence).contains { $0.text.contains(ip.unredacted) })
-    let scope = ScopeNotes(Wording(report, RenderOptions())).sentences().map(\.plainText)
+    let scope = ScopeNotes(Wording(Diagnosis(report), RenderOptions())).sentences().map(\.plainText)
     #expect(scope.contains { $0.hasPrefix("This report covers the time since ") })
   }
 }

@@ -1,11 +1,13 @@
 import Analysis
 import Detectors
 import Foundation
+import JSON
 import Primitives
 import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("The short answer leads with the summary that the other outputs share")
 struct AnswerSummaryTests {
@@ -14,13 +16,13 @@ struct AnswerSummaryTests {
   private func summary(of report: Facts, _ options: RenderOptions = .init()) throws
     -> IncidentSummary
   {
-    let sections = Wording(report, options)
+    let sections = Wording(Diagnosis(report), options)
     return IncidentSummary(try #require(sections.incidents.first), sections)
   }
 
   /// The answer without its chart.
   private func answer(_ report: Facts, _ options: RenderOptions = .init()) -> String {
-    ShortAnswerText.text(Wording(report, options), options)
+    ShortAnswerText.text(Wording(Diagnosis(report), options), options)
   }
 
   private func count(_ part: String, in text: String) -> Int {
@@ -34,11 +36,11 @@ struct AnswerSummaryTests {
     (options.language, options.mask) = (language, AddressMask())
     let report = Self.cut.report
     let summary = try summary(of: report, options)
-    let json = try JSONValue(reading: AnswerJSON.bytes(report, options))
+    let json = try JSONValue(reading: AnswerJSON.bytes(Diagnosis(report), options))
     #expect(json["title"]?.string == summary.title.plainText)
     #expect(json["summary"]?.string == summary.text.plainText)
     let alert = try #require(
-      AlertSummaries(report, options).summary(for: report.nodeProblems[0].id))
+      AlertSummaries(Diagnosis(report), options).summary(for: report.nodeProblems[0].id))
     #expect(language.pick(alert.text) == summary.text.plainText)
     #expect(alert.text.en.contains("cut-0") && !alert.text.en.contains("10.0.4.1"))
   }
@@ -67,7 +69,7 @@ struct AnswerSummaryTests {
     let text = answer(report, options)
     #expect(count(try summary(of: report, options).account.plainText, in: text) == 1, "\(text)")
     // The chart gives way to the tasks, of which twelve are named.
-    #expect(ShortAnswerText.render(report, options) == text && text.contains("--all"))
+    #expect(ShortAnswerText.render(Diagnosis(report), options) == text && text.contains("--all"))
     #expect(text.count { $0 == "\n" } <= ShortAnswerText.maxLines + 4 * ShortAnswerText.maxEntries)
   }
 
@@ -75,13 +77,16 @@ struct AnswerSummaryTests {
   func chartOfIncident() throws {
     var report = Fixture("clicked-node-behind").report
     let start = try #require(report.span.from)
-    var earlier = Facts.NodeProblem()
-    (earlier.id, earlier.kind, earlier.nodes) = ("d-earlier", .down, ["node1"])
-    (earlier.isOver, earlier.isOrderly) = (true, true)
-    earlier.interval = Facts.Interval(from: start - 3_600_000, to: start - 3_580_000)
+    let (began, ended) = (start - 3_600_000, start - 3_580_000)
+    let restart = NodeProblem(
+      kind: .down, nodes: [], began: Instant(began), ended: Instant(ended), isOver: true,
+      verdict: .proved, isOrderly: true)
+    var earlier = Facts.NodeProblem(.init(problem: restart, nodes: ["node1"], durationMs: 20_000))
+    earlier.id = "d-earlier"
+    earlier.interval = Facts.Interval(from: began, to: ended)
     report.span.from = earlier.interval.from
     report.nodeProblems.insert(earlier, at: 0)
-    let sections = Wording(report, .init())
+    let sections = Wording(Diagnosis(report), .init())
     let chart = try #require(
       IncidentChartBuilder(sections).worstInstanceChart(of: sections.incidents.first))
     #expect(chart.from > start - 60_000)
@@ -115,13 +120,17 @@ struct AnswerSummaryTests {
     // With the harm that it did, the risk is an incident.
     healthy.wrongListings = []
     #expect(answer(healthy).contains("LEFT TO DO"))
-    #expect(try JSONValue(reading: AnswerJSON.bytes(healthy, .init()))["summary"]?.string == nil)
+    #expect(
+      try JSONValue(reading: AnswerJSON.bytes(Diagnosis(healthy), .init()))["summary"]?.string
+        == nil)
     var report = Self.cut.report
     report.findings += healthy.findings.filter(\.isStandingRisk)
     let text = answer(report)
     #expect(text.hasPrefix("● 1 thing left to do, 1 to check.") && text.contains("LEFT TO DO"))
     #expect(text.contains("  Risk: "), "\(text)")
-    #expect(try JSONValue(reading: AnswerJSON.bytes(report, .init()))["tasks"]?.elements.count == 2)
+    #expect(
+      try JSONValue(reading: AnswerJSON.bytes(Diagnosis(report), .init()))["tasks"]?.elements.count
+        == 2)
   }
 
   @Test(
@@ -133,7 +142,7 @@ struct AnswerSummaryTests {
       Facts.Finding(
         id: "f-side", rule: rule.rawValue, reason: "known", disposition: .harmless,
         severity: .notice, healed: false,
-        title: Message("A side issue")))
+        origin: .rule(.init())))
     #expect(answer(report) == answer(Self.cut.report))
   }
 

@@ -4,21 +4,22 @@ import Primitives
 import Testing
 
 @testable import Outputs
+@testable import Wording
 
 @Suite("Charts, sync figures and the page agree with the text")
 struct FigureTests {
   private func sections(_ report: Facts, _ language: Language = .en) -> Wording {
     var options = RenderOptions()
     options.language = language
-    return Wording(report, options)
+    return Wording(Diagnosis(report), options)
   }
 
   @Test("what is said about an operation is what its chart shows", arguments: Fixture.all)
   func agreement(_ fixture: Fixture) throws {
     let sections = sections(fixture.report)
-    for operation in sections.report.operations
+    for operation in sections.facts.operations
     where operation.isAsked && operation.kind != .online {
-      let timelines = sections.report.timelines.filter { $0.subject.isSame(as: operation.subject) }
+      let timelines = sections.facts.timelines.filter { $0.subject.isSame(as: operation.subject) }
       guard let row = ChartBuilder(sections).chart(of: timelines)?.rows.first,
         let began = operation.began,
         let text = OperationWording(sections).sentence(operation)?.plainText
@@ -88,7 +89,7 @@ struct FigureTests {
   func page() throws {
     let sections = sections(Fixture("offline-one-node-behind").report)
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
-    let page = HTMLReport.render(sections.fullReport)
+    let page = HTMLReport.render(Diagnosis(sections.allFacts))
     let band = page.components(separatedBy: "</header>")[0]
     #expect(band.contains("<h1>\(HTMLReport.html(summary.title))</h1>"))
     let aroundSummary = page.components(separatedBy: HTMLReport.html(summary.text))
@@ -106,22 +107,24 @@ struct FigureTests {
     "an ordinary deployment is not drawn as a fault",
     arguments: ["rolling-deploy", "healthy-1.4.1"])
   func ordinaryDelays(_ name: String) {
-    #expect(!HTMLReport.render(Fixture(name).report).contains("<rect class=\"wrong\" x="))
+    #expect(
+      !HTMLReport.render(Diagnosis(Fixture(name).report)).contains("<rect class=\"wrong\" x="))
   }
 
   @Test("the page has key figures if there was an incident")
   func keyFigures() {
-    let page = HTMLReport.render(Fixture("clicked-node-behind").report)
+    let page = HTMLReport.render(Diagnosis(Fixture("clicked-node-behind").report))
     for figure in ["Failed calls</dt><dd>10<", "Services affected</dt><dd>1<", "of 3</dt><dd>1<"] {
       #expect(page.contains(figure))
     }
-    #expect(!HTMLReport.render(Fixture("healthy-2.3.2").report).contains("<dl"))
+    #expect(!HTMLReport.render(Diagnosis(Fixture("healthy-2.3.2").report)).contains("<dl"))
   }
 
   @Test("the band is green only if nothing happened")
   func bandColor() {
     for (name, tone) in [("healthy-2.3.2", "shown"), ("stalled-node", "notice")] {
-      #expect(HTMLReport.render(Fixture(name).report).contains("<header class=\"\(tone)\">"))
+      #expect(
+        HTMLReport.render(Diagnosis(Fixture(name).report)).contains("<header class=\"\(tone)\">"))
     }
   }
 
@@ -130,6 +133,6 @@ struct FigureTests {
     let report = Fixture("offline-inherited").report
     let command = try #require(report.tasks.compactMap(\.command).first)
     #expect(command.contains("ip=10.0.1.21&port=8080&enabled=true"))
-    #expect(HTMLReport.render(report).contains(Escaping.html(command.unredacted)))
+    #expect(HTMLReport.render(Diagnosis(report)).contains(Escaping.html(command.unredacted)))
   }
 }

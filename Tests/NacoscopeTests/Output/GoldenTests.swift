@@ -11,14 +11,15 @@ struct GoldenTests {
     try Golden.expect(
       JSONReport.render(fixture.report), is: expected.appendingPathComponent("report.json"))
     try Golden.expect(
-      MarkdownReport.render(fixture.report), is: expected.appendingPathComponent("report.md"))
+      MarkdownReport.render(Diagnosis(fixture.report)),
+      is: expected.appendingPathComponent("report.md"))
   }
 
   @Test("The whole appendix matches")
   func appendix() throws {
     let fixture = Fixture("offline-one-node-behind")
     try Golden.expect(
-      MarkdownReport.render(fixture.report, .withAppendix),
+      MarkdownReport.render(Diagnosis(fixture.report), .withAppendix),
       is: fixture.directory.appendingPathComponent("expected/appendix.md"))
   }
 
@@ -28,9 +29,11 @@ struct GoldenTests {
   func brief(name: String) {
     let fixture = Fixture(name)
     let brief = Analysis(listsAllCauses: false).report([fixture.directory])
-    #expect(ShortAnswerText.render(brief) == ShortAnswerText.render(fixture.report))
-    #expect(MarkdownReport.render(brief) == MarkdownReport.render(fixture.report))
-    #expect(HTMLReport.render(brief) == HTMLReport.render(fixture.report))
+    #expect(
+      ShortAnswerText.render(Diagnosis(brief)) == ShortAnswerText.render(Diagnosis(fixture.report)))
+    #expect(
+      MarkdownReport.render(Diagnosis(brief)) == MarkdownReport.render(Diagnosis(fixture.report)))
+    #expect(HTMLReport.render(Diagnosis(brief)) == HTMLReport.render(Diagnosis(fixture.report)))
     let causes = [brief, fixture.report].map { $0.operations.flatMap(\.differential).count }
     #expect(causes[0] < causes[1])
   }
@@ -41,7 +44,7 @@ struct GoldenTests {
     options.language = language
     let name = language == .zh ? "answer.zh.txt" : "answer.txt"
     try Golden.expect(
-      ShortAnswerText.render(fixture.report, options),
+      ShortAnswerText.render(Diagnosis(fixture.report), options),
       is: fixture.directory.appendingPathComponent("expected/\(name)"))
   }
 
@@ -53,7 +56,7 @@ struct GoldenTests {
     var options = RenderOptions()
     options.language = .zh
     try Golden.expect(
-      MarkdownReport.render(fixture.report, options),
+      MarkdownReport.render(Diagnosis(fixture.report), options),
       is: fixture.directory.appendingPathComponent("expected/report.zh.md"))
   }
 
@@ -61,7 +64,7 @@ struct GoldenTests {
   func independent(_ fixture: Fixture) {
     let json = JSONReport.render(fixture.report)
     #expect(!json.contains(Fixture.package.path))
-    #expect(!MarkdownReport.render(fixture.report).contains(Fixture.package.path))
+    #expect(!MarkdownReport.render(Diagnosis(fixture.report)).contains(Fixture.package.path))
     for evidence in fixture.report.evidence.all {
       #expect(evidence.file.hasPrefix("\(evidence.node)/"))
     }

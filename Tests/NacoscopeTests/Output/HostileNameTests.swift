@@ -35,9 +35,9 @@ struct HostileNameTests {
       }
       let report = Analysis().report([copy])
       #expect(!report.findings.isEmpty || !report.operations.isEmpty, "\(what)")
-      expectNothingActs(MarkdownReport.render(report), "markdown, \(what)")
+      expectNothingActs(MarkdownReport.render(Diagnosis(report)), "markdown, \(what)")
       expectNothingActs(lines(report), "a terminal's lines, \(what)")
-      expectNoMarkup(MarkdownReport.render(report), what)
+      expectNoMarkup(MarkdownReport.render(Diagnosis(report)), what)
       // Also check stdout and stderr of the executable.
       let answer = try ToolRunner.run(["--lang", "en", copy.path])
       expectNothingActs(answer.out, "stdout, \(what)")
@@ -52,12 +52,12 @@ struct HostileNameTests {
     var (feed, text) = (FollowFeed(), "")
     let moment = FollowMoment(of: report, isLast: true)
     _ = feed.update(
-      report, at: moment,
+      Diagnosis(report), at: moment,
       deliver: {
         text += $0.text(RenderOptions())
         return true
       })
-    return text + feed.summary(of: report, at: moment).text(RenderOptions())
+    return text + feed.summary(of: Diagnosis(report), at: moment).text(RenderOptions())
   }
 
   /// Expects no injected HTML tags, links or images outside code in the Markdown.

@@ -4,13 +4,14 @@ import Foundation
 import Testing
 
 @testable import Outputs
+@testable import Wording
 
 @Suite("The impact, cause, timeline and actions of real incidents")
 struct IncidentPartsTests {
   private func parts(of report: Facts) throws -> String {
-    let sections = Wording(report, RenderOptions())
+    let sections = Wording(Diagnosis(report), RenderOptions())
     let incident = try #require(sections.incidents.first)
-    return IncidentChapter(incident: incident, sections: sections).parts(
+    return IncidentChapter(incident: incident, wording: sections).parts(
       level: 2, .init(maxServices: 20)
     ).flatMap(\.phrases).map(\.plainText).joined(separator: " ")
   }
@@ -19,7 +20,7 @@ struct IncidentPartsTests {
     "The timeline has the start of the cause, the operation, its effect and the recovery",
     arguments: Fixture.all)
   func timeline(_ fixture: Fixture) {
-    let sections = Wording(fixture.report, RenderOptions())
+    let sections = Wording(Diagnosis(fixture.report), RenderOptions())
     for incident in PostMortem(sections).chapters.map(\.incident) {
       guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
         Issue.record("no timeline")
@@ -37,7 +38,7 @@ struct IncidentPartsTests {
       #expect(hasRow(at: incident.nodeProblems.first?.interval.from))
       #expect(hasRow(at: incident.nodeProblems.filter(\.isOver).compactMap(\.interval.to).max()))
       #expect(hasRow(at: incident.findings.compactMap(\.calls?.first).min()))
-      let end = sections.report.span.to.map { sections.clock.second($0).plainText }
+      let end = sections.facts.span.to.map { sections.clock.second($0).plainText }
       #expect(times.allSatisfy { $0 <= end ?? "" })
       if incident.harm.isWidespread {
         #expect(hasRow(at: incident.harm.rows.interval.from))
@@ -110,7 +111,7 @@ struct IncidentPartsTests {
     }
     let command = try #require(report.unresolvedIssues.first?.command)
     #expect(command.contains("ip=10.9.0.5&port=81&enabled=true"))
-    #expect(HTMLReport.render(report).contains(Escaping.html(command.unredacted)))
+    #expect(HTMLReport.render(Diagnosis(report)).contains(Escaping.html(command.unredacted)))
     let text = try parts(of: report)
     for fact in [
       "No instance of pay has been online", "pay has no instance online any more",

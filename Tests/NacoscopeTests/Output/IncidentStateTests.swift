@@ -2,6 +2,7 @@ import Foundation; import Primitives
 import Testing
 
 @testable import Outputs
+@testable import Wording
 
 @Suite("Title, summary and state stay true under filters and at the end of the logs")
 struct IncidentStateTests {
@@ -22,7 +23,7 @@ struct IncidentStateTests {
 
   @Test("several pauses are not presented as one outage")
   func repeatedPauses() throws {
-    let sections = Wording(Fixture("stalled-node").report, RenderOptions())
+    let sections = Wording(Diagnosis(Fixture("stalled-node").report), RenderOptions())
     let impact = IncidentImpact(try #require(sections.incidents.first), sections).statements
     #expect(
       sections.paragraph(impact).plainText.contains("node3 stopped serving clients several times"))
@@ -31,7 +32,7 @@ struct IncidentStateTests {
   @Test("the summary of a crash names the instance that lost its offline state")
   func lostOfflineState() throws {
     let report = Fixture("offline-record-expired").report
-    let sections = Wording(report, RenderOptions())
+    let sections = Wording(Diagnosis(report), RenderOptions())
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
     #expect(
       summary.text.plainText.contains(
@@ -41,7 +42,7 @@ struct IncidentStateTests {
 
   @Test("a removal in the last lines ends the wrong listing, and with it the incident")
   func lastLines() throws {
-    let sections = Wording(Fixture("delete-had-no-effect").report, RenderOptions())
+    let sections = Wording(Diagnosis(Fixture("delete-had-no-effect").report), RenderOptions())
     let incident = try #require(sections.incidents.first)
     let listings = sections.wrongListings(after: try #require(incident.operations.first))
     #expect(listings.map(\.isOver) == [true, true, true] && incident.isOver)
@@ -65,7 +66,7 @@ struct IncidentStateTests {
     }
     for row in report.wrongListings.indices { report.wrongListings[row].isOver = isOver }
     report.match([.init(rule: "cut-off", because: "maintenance")])
-    let sections = Wording(report, RenderOptions())
+    let sections = Wording(Diagnosis(report), RenderOptions())
     let summaries = sections.incidents.filter { $0.operations.contains(where: \.hasLag) }
       .map { IncidentSummary($0, sections).text.plainText }
     #expect(summaries.isEmpty == isOver)

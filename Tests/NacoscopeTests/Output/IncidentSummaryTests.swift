@@ -2,6 +2,7 @@ import Primitives
 import Testing
 
 @testable import Outputs
+@testable import Wording
 
 @Suite("The summaries of the fixtures")
 struct IncidentSummaryTests {
@@ -10,7 +11,7 @@ struct IncidentSummaryTests {
     for language in [Language.en, .zh] {
       var options = RenderOptions()
       options.language = language
-      let sections = Wording(fixture.report, options)
+      let sections = Wording(Diagnosis(fixture.report), options)
       let grouped = sections.incidents.flatMap(\.tasks) + sections.standingRisks.tasks
       let counts = [grouped, sections.tasks].map {
         Dictionary(grouping: $0, by: \.group).mapValues(\.count)
@@ -27,7 +28,7 @@ struct IncidentSummaryTests {
 
   @Test("the first line does not contradict what follows it", arguments: Fixture.all)
   func firstLine(fixture: Fixture) throws {
-    let sections = Wording(fixture.report, RenderOptions())
+    let sections = Wording(Diagnosis(fixture.report), RenderOptions())
     var options = RenderOptions()
     options.width = 10_000
     let lines = ShortAnswerText.text(sections, options).split(separator: "\n")
@@ -36,7 +37,7 @@ struct IncidentSummaryTests {
     #expect(first.contains("to check") == (rest.contains("TO CHECK") || rest.contains("to check,")))
     if first.hasPrefix("✓") { #expect(sections.incidents.isEmpty && sections.tasks.isEmpty) }
     if first.contains("Nothing to do") { #expect(!rest.contains("Next step")) }
-    guard sections.report.input.isHistory else { return }
+    guard sections.facts.input.isHistory else { return }
     #expect(first.contains(/\d incident/) == !sections.incidents.isEmpty)
     let isOver = first.contains(/\d incidents?, over/)
     #expect(isOver == (!sections.incidents.isEmpty && sections.incidents.allSatisfy(\.isOver)))
@@ -76,7 +77,7 @@ struct IncidentSummaryTests {
       ),
     ])
   func mainSummary(name: String, phrases: [String]) throws {
-    let sections = Wording(Fixture(name).report, RenderOptions())
+    let sections = Wording(Diagnosis(Fixture(name).report), RenderOptions())
     let text = IncidentSummary(try #require(sections.incidents.first), sections).text.plainText
     for phrase in phrases { #expect(text.contains(phrase)) }
   }

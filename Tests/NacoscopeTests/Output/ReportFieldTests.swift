@@ -1,7 +1,9 @@
 import Analysis
-import Primitives
 import Outputs
+import Primitives
 import Testing
+
+@testable import Diagnosis
 
 @Suite("A report holds input only as InputText")
 struct ReportFieldTests {
@@ -10,17 +12,24 @@ struct ReportFieldTests {
   /// Outputs do not redact a `String`.
   private static let trusted = """
     Cause.evidence ErrorDecision.patterns ErrorDecision.rule Evidence.id Evidence.sha256 Evidence.written
-    FailedCalls.client FailedCalls.failure Finding.evidence Finding.id Finding.reason Finding.references Finding.rule
-    Finding.titleFields Finding.variant LogCoverage.log NodeEffect.basis NodeEffect.evidence NodeProblem.evidence
-    NodeProblem.findings NodeProblem.id NodeProblem.wording Operation.evidence Operation.id PropagationLag.cause Report.filters
-    Report.harmless Report.meanings Report.omittedCounts SyncStatistics.kind ToolInfo.name ToolInfo.patterns
-    ToolInfo.pcre2 ToolInfo.version UnevaluatedRule.rule UnresolvedIssue.cause UnresolvedIssue.evidence
-    UnresolvedIssue.operation VisibilityPeriod.evidence WrongListing.cause WrongListing.evidence WrongListing.finding WrongListing.operations Zone.offset
+    Facts.filters Facts.omittedCounts FailedCalls.client FailedCalls.failure Finding.evidence Finding.id Finding.reason
+    Finding.references Finding.rule Finding.variant LogCoverage.log NodeClock.zoneNames NodeEffect.basis
+    NodeEffect.evidence NodeProblem.evidence NodeProblem.findings NodeProblem.id Operation.evidence Operation.id
+    PropagationLag.cause SyncStatistics.kind ToolInfo.name ToolInfo.patterns ToolInfo.pcre2 ToolInfo.version
+    UnevaluatedRule.rule UnresolvedIssue.cause UnresolvedIssue.evidence UnresolvedIssue.operation
+    VisibilityPeriod.evidence WrongListing.cause WrongListing.evidence WrongListing.finding WrongListing.operations
+    Zone.offset
     """
+
+  /// The fields of the analysis that reach an output only as the arguments of a message, which are redacted.
+  private static let arguments =
+    "NodeProblem.decidingLog NodeProblem.groups NodeProblem.peers PatternSummary.values"
 
   /// Adds each field whose type has a `String`, as `Type.field`, and descends into the others.
   private func addStringFields(of value: Any, to found: inout Set<String>) {
-    guard !(value is InputText || value is Message || value is Facts.Citations) else { return }
+    guard !(value is InputText || value is Facts.Citations) else { return }
+    // These are texts of the tool or of a pattern file.
+    guard !(value is Bilingual || value is PatternDefinition) else { return }
     let mirror = Mirror(reflecting: value)
     for (label, child) in mirror.children.prefix(mirror.displayStyle == .collection ? 3 : .max) {
       if mirror.displayStyle == .struct, let label, "\(type(of: child))".contains("String") {
@@ -38,9 +47,10 @@ struct ReportFieldTests {
     }
     let optionalParts: [Any] = [
       ClusterStatus(), ClusterStatus.Row(), ClusterStatus.Cell(state: .gone), Facts.SkippedInput(),
-      Facts.LateRecordSummary(), Facts.InputProblem("", Message()),
+      Facts.LateRecordSummary(), Facts.InputProblem("", .unused),
     ]
     for part in optionalParts { addStringFields(of: part, to: &found) }
-    #expect(found.sorted() == Self.trusted.split(whereSeparator: \.isWhitespace).map(String.init))
+    let expected = "\(Self.trusted) \(Self.arguments)".split(whereSeparator: \.isWhitespace)
+    #expect(found.sorted() == expected.map(String.init).sorted())
   }
 }

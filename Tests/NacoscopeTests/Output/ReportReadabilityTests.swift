@@ -11,7 +11,7 @@ struct ReportReadabilityTests {
   private func body(_ fixture: Fixture, _ language: Language = .en) throws -> String {
     var options = RenderOptions()
     options.language = language
-    let text = MarkdownReport.render(fixture.report, options)
+    let text = MarkdownReport.render(Diagnosis(fixture.report), options)
     let appendix = try #require(text.range(of: language == .en ? "## Appendix\n" : "## 附录\n"))
     return String(text[..<appendix.lowerBound])
   }
@@ -89,15 +89,15 @@ struct ReportReadabilityTests {
     try #require(report.notEvaluable.map(\.node) == ["node2"])
     let note = "Logs of node2 are missing or incomplete"
     report.nodes[1].logs = report.nodes[0].logs
-    let text = MarkdownReport.render(report)
+    let text = MarkdownReport.render(Diagnosis(report))
     #expect(!text.contains(note) && text.contains("no push lines"))
     report.nodes[1].logs.removeAll { $0.log == LogKind.namingPush.name }
-    #expect(MarkdownReport.render(report).contains(note))
+    #expect(MarkdownReport.render(Diagnosis(report)).contains(note))
   }
 
   @Test("a message that a node problem explains is not called harmless, and requests are named")
   func consistent() {
-    let text = MarkdownReport.render(Fixture("undone-by-peer").report, .withAppendix)
+    let text = MarkdownReport.render(Diagnosis(Fixture("undone-by-peer").report), .withAppendix)
     #expect(text.contains("(`undone-by-peer`)") && !text.contains("the client registered again"))
     #expect(!text.contains("taken offline or removed"))
     #expect(
@@ -109,7 +109,7 @@ struct ReportReadabilityTests {
   @Test("texts have no unfilled placeholders or doubled punctuation", arguments: Fixture.all)
   func sentences(_ fixture: Fixture) {
     for finding in fixture.report.findings {
-      let texts = [finding.title, finding.text] + finding.alternatives.map(\.because)
+      let texts = [finding.title, finding.text] + finding.alternatives.map(\.reason.message)
       for text in (texts + finding.advice).flatMap({ [$0.en, $0.zh] }) {
         #expect(!text.contains("{") && !text.contains("|"), "\(finding.rule): \(text)")
         #expect(!text.contains("..") && !text.contains(".)."), "\(finding.rule): \(text)")
@@ -124,7 +124,7 @@ struct ReportReadabilityTests {
 
   @Test("alternative causes are listed at most once per operation", arguments: Fixture.all)
   func once(_ fixture: Fixture) {
-    let text = MarkdownReport.render(fixture.report)
+    let text = MarkdownReport.render(Diagnosis(fixture.report))
     let lists = text.matches(of: /\n- Other causes considered:/).count
     #expect(lists <= fixture.report.operations.count)
   }

@@ -41,7 +41,7 @@ struct ReportSchemaTests {
       for finding in report.findings {
         #expect(evidence.isSuperset(of: finding.evidence), "\(fixture) \(finding.id)")
       }
-      for incident in FindingGrouping.incidents(of: report) {
+      for incident in FindingGroup.all(in: Diagnosis(report)) {
         #expect(findings.isSuperset(of: incident.findings), "\(fixture) \(incident.id)")
       }
     }

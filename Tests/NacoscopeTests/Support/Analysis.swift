@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import Input
+import JSON
 import Outputs
 
 @testable import Pipeline
@@ -71,7 +72,7 @@ extension JSONReport {
   /// Renders the whole JSON report into one buffer.
   static func bytes(_ report: Facts, _ options: RenderOptions = .init()) -> [UInt8] {
     var bytes: [UInt8] = []
-    write(report, options) { piece in
+    write(Diagnosis(report), options) { piece in
       bytes += piece
       return true
     }

@@ -1,6 +1,7 @@
 import Detectors
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("Programs hear of each change of a finding once")

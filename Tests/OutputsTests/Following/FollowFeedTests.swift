@@ -1,10 +1,12 @@
-import Primitives
 import Analysis
 import Detectors
+import Primitives
 import Testing
 
 @testable import Diagnosis
+@testable import Live
 @testable import Outputs
+@testable import Wording
 
 /// A report that a test edits between the updates of a feed; times are seconds after 10:00:00 UTC.
 private struct Scenario {
@@ -30,12 +32,14 @@ private struct Scenario {
     _ id: String, _ rule: Rule, _ severity: Severity = .warning, at start: Int64,
     ip: InputText? = nil, healed: Bool? = false
   ) -> Facts.Finding {
-    Facts.Finding(
+    var finding = Facts.Finding(
       id: id, rule: rule.rawValue, severity: severity, verdict: .proved,
       subject: Facts.Subject(service: ip == nil ? nil : "pay", ip: ip),
       nodes: Facts.NodeRoles(affected: ["b"]),
-      interval: Facts.Interval(from: time(start), to: time(start + 2)), healed: healed,
-      title: Message("title of \(id)"), advice: [Message("Advice of \(id).")])
+      interval: Facts.Interval(from: time(start), to: time(start + 2)), healed: healed
+    ).observed(detail: InputText(id))
+    if rule == .loggedError { finding.setPattern("Error \(id)") }
+    return finding
   }
 
   static func raftError(_ id: String, on node: InputText, at start: Int64) -> Facts.Finding {
@@ -65,7 +69,7 @@ private struct Scenario {
       Facts.NodeProblem(
         id: id, kind: .cutOff, nodes: ["b"],
         interval: Facts.Interval(from: Self.time(start), to: Self.time(start + 20)),
-        verdict: .proved, title: Message("b cut off"),
+        verdict: .proved,
         findings: report.findings.filter { $0.healed == false }.map(\.id)))
   }
 
@@ -73,6 +77,8 @@ private struct Scenario {
     for index in report.nodeProblems.indices where !report.nodeProblems[index].isOver {
       report.nodeProblems[index].isOver = true
       report.nodeProblems[index].interval.to = Self.time(end)
+      let problem = report.nodeProblems[index]
+      report.nodeProblems[index].become(problem.kind ?? .unidentified, isOrderly: problem.isOrderly)
     }
     for index in report.findings.indices { report.findings[index].healed = true }
   }
@@ -82,7 +88,8 @@ private struct Scenario {
     report.span.to = Self.time(silentSince ?? now)
     var messages: [FollowMessage] = []
     _ = feed.update(
-      report, at: FollowMoment(of: report, reached: Self.time(now), disconnected: disconnected),
+      Diagnosis(report),
+      at: FollowMoment(of: report, reached: Self.time(now), disconnected: disconnected),
       deliver: {
         guard messages.count < limit else { return false }
         messages.append($0)
@@ -104,24 +111,33 @@ struct FollowFeedTests {
     run.report.findings = [Scenario.raftError("e-1", on: "a", at: 10)]
     #expect(run.step(13).isEmpty)
     run.report.findings.append(Scenario.raftError("e-2", on: "b", at: 15))
-    #expect(run.step(18) == ["10:00:10 NOTICE new title of e-1 (and 1 similar)"])
-    #expect(run.alerts.first?.finding.advice.isEmpty == true)
+    #expect(run.step(18) == ["10:00:10 NOTICE new Error e-1 (and 1 similar)"])
+    #expect(run.alerts.map(\.advice) == [nil])
     run.report.findings.append(Scenario.finding("f-1", .raftGroupStuck, at: 14))
     #expect(run.step(25).isEmpty && run.feed.needsUpdates)
-    #expect(run.step(29) == ["10:00:29 WARNING worse title of f-1 (began at 10:00:10)"])
+    #expect(
+      run.step(29) == [
+        "10:00:29 WARNING worse b did not hear from the leader of the raft group f-1 (began at 10:00:10)"
+      ])
     run.report.findings.append(Scenario.finding("f-2", .raftGroupStuck, at: 16))
     #expect(run.step(32).isEmpty)
     run.report.findings.removeFirst(2)
     run.cut(at: 12)
     #expect(run.step(50).isEmpty && run.feed.needsUpdates)
-    #expect(run.step(89) == ["10:01:29 CRITICAL cause b cut off (began at 10:00:10)"])
+    #expect(
+      run.step(89) == [
+        "10:01:29 CRITICAL cause b is cut off from the other nodes (began at 10:00:10)"
+      ])
     run.heal(at: 95)
     #expect(run.step(100).isEmpty)
-    #expect(run.step(140) == ["10:01:35 CRITICAL healed at 10:01:35 after 85 s: b cut off"])
+    #expect(
+      run.step(140) == [
+        "10:01:35 CRITICAL healed at 10:01:35 after 85 s: b was cut off from the other nodes"
+      ])
     #expect(run.step(151) == ["10:02:31 All clear: nothing is left to do or to check."])
     #expect(run.step(300).isEmpty && !run.feed.needsUpdates)
     #expect(run.alerts.map(\.finding.id) == ["e-1", "e-1", "e-1", "e-1", "all-clear"])
-    let summary = run.feed.summary(of: run.report, at: FollowMoment(of: run.report))
+    let summary = run.feed.summary(of: Diagnosis(run.report), at: FollowMoment(of: run.report))
     #expect(
       summary.text(RenderOptions()).hasSuffix(
         "1 incident, 0 notices and 0 operations. No task is open.\n"))
@@ -177,14 +193,14 @@ struct FollowFeedTests {
     _ = run.step(40)
     for start: Int64 in [1_000, 8_000] {
       var calls = Scenario.finding("calls-\(start)", .failedCalls, at: start, ip: "10.0.0.1")
-      calls.calls = .init(consumer: "web", service: "pay", count: 5)
+      calls.setCalls(.init(consumer: "web", service: "pay", count: Int(start)), in: run.report)
       run.report.findings[0].interval.to = Scenario.time(start + 1)
       run.report.findings.append(calls)
       var messages = run.step(start + 10)
       run.report.findings[run.report.findings.count - 1].healed = true
       messages += run.step(start + 20)
       #expect(messages.map { $0.contains(" healed ") } == [false, true])
-      #expect(messages.allSatisfy { $0.contains("title of calls-\(start)") })
+      #expect(messages.allSatisfy { $0.contains("\(start) calls from web to pay") })
       _ = run.step(start + 60)
     }
   }
@@ -193,7 +209,7 @@ struct FollowFeedTests {
     var run = Scenario()
     run.report.unresolvedIssues = [
       Facts.UnresolvedIssue(
-        kind: .empty, isCertain: true, subject: Facts.Subject(service: "pay"),
+        .lost, kind: .empty, isCertain: true, subject: Facts.Subject(service: "pay"),
         since: Scenario.time(10))
     ]
     #expect(run.step(60).count == 1)
@@ -221,7 +237,7 @@ struct FollowFeedTests {
     run.heal(at: 42)
     #expect((run.step(75) + run.step(200)).isEmpty && run.feed.awaitsLines)
     let exit = FollowMoment(of: run.report, reached: Scenario.time(200), isLast: true)
-    let summary = run.feed.summary(of: run.report, at: exit).text(RenderOptions())
+    let summary = run.feed.summary(of: Diagnosis(run.report), at: exit).text(RenderOptions())
     #expect(summary.hasSuffix("The logs stopped at 10:00:42, before an all-clear.\n"))
     run.silentSince = nil
     #expect((run.step(210) + run.step(220)).count == 2)
@@ -247,7 +263,7 @@ struct FollowFeedTests {
     run.report.findings = [Scenario.finding("f-1", .memberFlapping, at: 10)]
     #expect(run.step(15).isEmpty)
     run.cut(at: 10)
-    #expect(run.step(20) == ["10:00:10 CRITICAL new b cut off"])
+    #expect(run.step(20) == ["10:00:10 CRITICAL new b is cut off from the other nodes"])
   }
 
   @Test("a raft error that has stopped waits a minute for its cause", arguments: [true, false])
@@ -259,13 +275,15 @@ struct FollowFeedTests {
     #expect(run.step(30).isEmpty && run.feed.needsUpdates)
     if isExplained { run.cut(at: 10) }
     let lines = run.step(72)
-    #expect(lines.count == 1 && lines[0].contains(isExplained ? "b cut off" : "title of e-1"))
+    #expect(
+      lines.count == 1
+        && lines[0].contains(isExplained ? "b is cut off from the other nodes" : "Error e-1"))
   }
 
   @Test("a restart ends once, after its dead copies are gone") func deadCopies() {
     var run = Scenario()
     run.cut(at: 10)
-    (run.report.nodeProblems[0].kind, run.report.nodeProblems[0].title) = (.down, .init("b down"))
+    run.report.nodeProblems[0].become(.down)
     run.report.findings.append(Scenario.finding("f-1", .syncDelay, at: 20, ip: "10.0.0.1"))
     var lines = run.step(40)
     run.heal(at: 50)
@@ -282,7 +300,7 @@ struct FollowFeedTests {
     lines += run.step(250)
     #expect(
       lines.map { $0.split(separator: " ")[2] } == ["new", "healed"], "\(lines)")
-    #expect(lines.last?.hasSuffix("b down; 3 instances affected") == true)
+    #expect(lines.last?.hasSuffix("b was down; 3 instances affected") == true)
     #expect(Set(run.alerts.map(\.finding.id)).count == 1)
     #expect(run.alerts.last?.summary?.text.en.contains("10.0.0.3") == true)
   }
@@ -300,7 +318,7 @@ struct FollowFeedTests {
       run.heal(at: start + 10)
       lines += run.step(start + 15)
     }
-    #expect(lines == ["10:00:10 CRITICAL new title of f-1"])
+    #expect(lines == ["10:00:10 CRITICAL new \(run.report.findings[0].title.en)"])
     run.report.addRowsOfFindings()
     let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
     #expect(run.step(150) == ["10:01:32 CRITICAL healed at 10:01:32 after 82 s: " + title])
@@ -310,7 +328,8 @@ struct FollowFeedTests {
     var run = Scenario()
     run.cut(at: 10)
     run.heal(at: 50)
-    #expect(run.step(200).first?.contains("CRITICAL over b cut off") == true)
+    #expect(
+      run.step(200).first?.contains("CRITICAL over b was cut off from the other nodes") == true)
   }
 
   @Test("routine notices are counted every ten minutes") func routine() {
@@ -323,7 +342,8 @@ struct FollowFeedTests {
           "f-\(number)", rule, .notice, at: number * 10, ip: "10.0.0.\(number)", healed: nil))
       lines += run.step(number * 10 + 5)
     }
-    #expect(lines == ["10:00:10 NOTICE new title of f-1"])
+    #expect(
+      lines == ["10:00:10 NOTICE new 10.0.0.1 (pay) was removed because its heartbeats stopped"])
     #expect(
       run.step(620) == [
         "10:10:20 19 routine notices since 10:00:20: instance-expired 9, stale-read 10"
@@ -339,14 +359,20 @@ struct FollowFeedTests {
           "f-\(number)", .writeNotForwarded, at: number * 300, ip: "10.0.0.\(number)", healed: nil))
       lines += run.step(number * 300 + 5)
     }
-    #expect(lines == ["10:05:00 WARNING new title of f-1"])
+    #expect(
+      lines == [
+        "10:05:00 WARNING new 10.0.0.1 (pay) was registered on b, which is not responsible for it"
+      ])
   }
 
   @Test("each recurrence is a new entry") func recurrence() {
     var run = Scenario()
     for start: Int64 in [100, 400, 700, 1_000, 1_300] {
       run.cut("d-\(start)", at: start)
-      #expect(run.step(start + 30).map { $0.dropFirst(9) } == ["CRITICAL new b cut off"])
+      #expect(
+        run.step(start + 30).map { $0.dropFirst(9) } == [
+          "CRITICAL new b is cut off from the other nodes"
+        ])
       run.heal(at: start + 44)
       #expect(run.step(start + 90).first?.contains("after 44 s") == true)
     }
@@ -357,17 +383,18 @@ struct FollowFeedTests {
     run.cut(at: 10)
     run.report.unresolvedIssues = [
       Facts.UnresolvedIssue(
-        kind: .stillShown, isCertain: true, since: Scenario.time(20), cause: "d-1",
-        text: Message("pay is still online"))
+        .offlineFailed, isCertain: true, subject: .init(service: "pay"), nodes: ["b"],
+        since: Scenario.time(20), cause: "d-1")
     ]
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
     #expect(run.step(55).isEmpty && run.feed.needsUpdates)
-    #expect(run.step(100) == ["10:01:40 CRITICAL remains pay is still online (began at 10:00:20)"])
+    let task = "pay is still online on b: the request to node1 to take it offline failed (500)"
+    #expect(run.step(100) == ["10:01:40 CRITICAL remains \(task) (began at 10:00:20)"])
     #expect(run.step(110).isEmpty)
-    let summary = run.feed.summary(of: run.report, at: FollowMoment(of: run.report))
+    let summary = run.feed.summary(of: Diagnosis(run.report), at: FollowMoment(of: run.report))
     #expect(
-      summary.text(RenderOptions()).hasSuffix("Still open:\n  - to do: pay is still online\n"))
+      summary.text(RenderOptions()).hasSuffix("Still open:\n  - to do: \(task)\n"))
     run.report.unresolvedIssues = []
     #expect(run.step(120).first?.contains("healed at 10:02:00 after 110 s") == true)
     #expect(run.step(130).first?.contains("All clear") == true)
@@ -426,9 +453,9 @@ struct FollowFeedTests {
     run.report.findings = (1...3).map {
       Scenario.finding("f-\($0)", .operationFailed, at: $0 * 100, ip: "10.4.0.\($0)", healed: nil)
     }
-    #expect(run.step(400, limit: 1).map { $0.suffix(3) } == ["f-1"])
+    #expect(run.step(400, limit: 1).map { $0.firstMatch(of: /10\.4\.0\.\d/)?.0 } == ["10.4.0.1"])
     if restarts { run.feed = FollowFeed(.current(run.feed.encoded)) }
-    #expect(run.step(401).map { $0.suffix(3) } == ["f-2", "f-3"])
+    #expect(run.step(401).map { $0.firstMatch(of: /10\.4\.0\.\d/)?.0 } == ["10.4.0.2", "10.4.0.3"])
   }
 
   @Test("a restart repeats nothing, and announces the end of an open incident") func restart() {
@@ -437,7 +464,7 @@ struct FollowFeedTests {
     run.report.operations = [Scenario.offline(1, at: 15)]
     #expect(run.step(40).count == 2)
     run.feed = FollowFeed(.current(run.feed.encoded))
-    run.feed.adopt(run.report, at: FollowMoment(of: run.report))
+    run.feed.adopt(Diagnosis(run.report), at: FollowMoment(of: run.report))
     #expect(run.step(45).isEmpty)
     run.heal(at: 50)
     #expect(
@@ -453,7 +480,8 @@ struct FollowFeedTests {
     #expect(run.step(40).count == 1)
     run.feed = FollowFeed(.current(run.feed.encoded))
     run.heal(at: 35)
-    run.feed.adopt(run.report, at: FollowMoment(of: run.report), lacksOldLogs: lacksOldLogs)
+    run.feed.adopt(
+      Diagnosis(run.report), at: FollowMoment(of: run.report), lacksOldLogs: lacksOldLogs)
     #expect((run.step(85) + run.step(100)).isEmpty == lacksOldLogs)
   }
 
@@ -482,7 +510,7 @@ struct FollowFeedTests {
         Facts.NodeProblem(
           id: "d-\(start)", kind: .down, nodes: [node],
           interval: Facts.Interval(from: Scenario.time(start), to: Scenario.time(start + 1)),
-          verdict: .proved, title: Message("\(node.unredacted) is down")))
+          verdict: .proved))
       lines += run.step(start + 40) + run.step(start + 200)
     }
     #expect(lines.count == 2 && lines[1].contains("WARNING cause b is down"), "\(lines)")
@@ -514,8 +542,8 @@ struct FollowFeedTests {
     #expect((run.step(100) + run.step(110)).count == 2)
     run.report.findings.append(
       Scenario.finding("f-late", .offlineForgotten, .critical, at: 200, ip: "10.0.0.1"))
-    #expect(IncidentGrouping(run.report.assessment).occurrences.count == 1)
-    #expect(run.step(220) == ["10:03:20 CRITICAL new title of f-late"])
+    #expect(Diagnosis(run.report).occurrences.count == 1)
+    #expect(run.step(220) == ["10:03:20 CRITICAL new \(run.report.findings[1].title.en)"])
     #expect(run.alerts.map(\.finding.id) == ["d-1", "d-1", "all-clear", "f-late"])
   }
 
@@ -526,7 +554,7 @@ struct FollowFeedTests {
     var run = Scenario()
     run.cut(at: 10)
     run.cut("d-2", at: 20)
-    (run.report.nodeProblems[1].kind, run.report.nodeProblems[1].title) = (.oldMode, .init("1.x"))
+    run.report.nodeProblems[1].become(.oldMode)
     run.report.nodeProblems[1].findings = ["f-d-2"]
     run.report.findings.append(Scenario.finding("f-moved", .syncMissing, at: 25, ip: "10.0.0.1"))
     run.report.nodeProblems[source].findings.append("f-moved")
@@ -565,7 +593,7 @@ struct FollowFeedTests {
     run.report.findings = [error]
     lines += run.step(1_820) + run.step(1_900)
     #expect(lines.map { $0.split(separator: " ")[2] } == ["new", "healed", "clear:", "new"])
-    #expect(lines.last == "10:30:00 WARNING new title of e-1")
+    #expect(lines.last == "10:30:00 WARNING new Error e-1")
     #expect(run.alerts.map(\.finding.id) == ["e-1", "e-1", "all-clear", "e-1+"])
   }
 
@@ -579,7 +607,7 @@ struct FollowFeedTests {
         Facts.NodeProblem(
           id: "d-\(start)", kind: .down, nodes: [node],
           interval: Facts.Interval(from: Scenario.time(start)), verdict: .proved,
-          title: Message("a node was shut down"), isOrderly: true, isPlanned: true))
+          isOrderly: true, isPlanned: true))
       lines += run.step(start + 10)
       run.heal(at: start + 60)
       if doesHarm, node == "b" {

@@ -1,6 +1,8 @@
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("The document model is independent of the output format")
 struct DocumentTests {
@@ -30,7 +32,7 @@ struct DocumentTests {
   @Test("the document is unescaped and links only to evidence that it contains")
   func report() {
     let report = HostileTexts.texts("a|b")
-    let blocks = PostMortem(Wording(report, RenderOptions())).document()
+    let blocks = PostMortem(Wording(Diagnosis(report), RenderOptions())).document()
     let phrases = blocks.flatMap(\.phrases)
     #expect(phrases.contains { $0.plainText.contains("a|b") })
     #expect(!phrases.contains { $0.plainText.contains("a\\|b") })

@@ -10,12 +10,14 @@ struct MarkdownReportTests {
   private func render(_ language: Language = .en) -> String {
     var options = RenderOptions.withAppendix
     options.language = language
-    return MarkdownReport.render(report, options)
+    return MarkdownReport.render(Diagnosis(report), options)
   }
 
   @Test("without --appendix, only the cited lines and what was not read follow the chapters")
   func shortAppendix() {
-    let lines = MarkdownReport.render(report).split(separator: "\n").drop { $0 != "## Appendix" }
+    let lines = MarkdownReport.render(Diagnosis(report)).split(separator: "\n").drop {
+      $0 != "## Appendix"
+    }
     #expect(lines.filter { $0.hasPrefix("### ") } == ["### Evidence", "### What was not read"])
   }
 
@@ -50,13 +52,13 @@ struct MarkdownReportTests {
     arguments: [
       "- node1: took effect after 0.5 … 0.6 s [n]",
       "- node3: **not applied**: that node pushed no list that could show the change, usually because it had no subscriber [n]",
-      "- proved: an older copy from another node undid it (`undone-by-peer`), node2 asked node3 for the client after a failed verify, and showed it again [n] +2",
-      "- ruled out: a later heartbeat brought it back (`heartbeat-after-offline`), no beat of 10.0.3.5:8080 after the removal in three complete access logs",
+      "- proved: an older copy from another node undid it (`undone-by-peer`), the node got the old copy from another node just before it listed the instance again [n] +2",
+      "- ruled out: a later heartbeat brought it back (`heartbeat-after-offline`), the logs show no heartbeat of the instance after the operation",
       "| node1 → node3 | 212 | 1.0 s | 1.9 s | 2.0 s | 6 | 0 |",
       "| node2 | 06:08:39.767 – 06:10:39.767 | naming-server 812 (12 unknown) | naming-server 06:09:09.767 – 06:09:19.767 |",
       "| node3 | `10.77.0.3:8848` | 2.3.2 (user-agent Nacos-Server:v2.3.2) | +08:00 (access log) | −12 to +4 ms | 212 | +4 ms |",
       "| naming-server | `Unknown thing <n> at <ip> \\| [x](y)` | 3 | [n] |",
-      "| `stale-read` | node2 | no access log | set server.tomcat.accesslog.enabled=true |",
+      "| `stale-read` | node2 | no access log of this node was read | server.tomcat.accesslog.enabled=true (in containers TOMCAT_ACCESSLOG_ENABLED=true); the file is in bin/logs/ or logs/ of the start directory |",
       "| 06:08:59.767 | offline | `10.0.3.5:8080` (`slow-1`) | 200 | node1: took effect after 0.6 … 0.9 s, node2: took effect after 0.6 … 0.9 s, node3: took effect after 0.6 … 0.9 s |  |",
       "Counted, not listed: heartbeats stop 2, registration 7.",
       "The list “operations” was shortened: 3 not shown.",
@@ -89,8 +91,9 @@ struct MarkdownReportTests {
       let end = try #require(text.firstRange(of: MarkdownReport.runCloses)?.upperBound)
       return String(text[..<start] + text[end...])
     }
-    #expect(try outside(render()) == outside(MarkdownReport.render(other, .withAppendix)))
-    #expect(render() != MarkdownReport.render(other, .withAppendix))
+    #expect(
+      try outside(render()) == outside(MarkdownReport.render(Diagnosis(other), .withAppendix)))
+    #expect(render() != MarkdownReport.render(Diagnosis(other), .withAppendix))
   }
 
   @Test("equal reports give equal bytes")
@@ -98,18 +101,18 @@ struct MarkdownReportTests {
     for language in Language.allCases {
       #expect(render(language) == render(language))
     }
-    #expect(ShortAnswerText.render(report) == ShortAnswerText.render(report))
+    #expect(ShortAnswerText.render(Diagnosis(report)) == ShortAnswerText.render(Diagnosis(report)))
     #expect(JSONReport.bytes(report) == JSONReport.bytes(report))
   }
 
   @Test("a report without findings says so and names the nodes whose logs are missing")
   func quiet() {
     var quiet = Facts()
-    #expect(MarkdownReport.render(quiet).contains("No Nacos server log was recognised"))
+    #expect(MarkdownReport.render(Diagnosis(quiet)).contains("No Nacos server log was recognised"))
     quiet.nodes = [SampleReports.node(1)]
     quiet.operations = [SampleReports.offline()]
     quiet.notEvaluable = [SampleReports.notEvaluable()]
-    let text = MarkdownReport.render(quiet)
+    let text = MarkdownReport.render(Diagnosis(quiet))
     #expect(text.contains("Nothing went wrong in these logs."))
     #expect(text.contains("was taken offline through node2; all nodes applied it in 1 s."))
     #expect(text.contains("Logs of node2 are missing or incomplete"))
@@ -125,7 +128,7 @@ struct MarkdownReportTests {
       operation.id = "op-\(i)"
       return operation
     }
-    let text = MarkdownReport.render(long, .withAppendix)
+    let text = MarkdownReport.render(Diagnosis(long), .withAppendix)
     #expect(text.matches(of: /\n#### Deregistration/).count == 2)
     #expect(text.contains(/\n\| deregistration \| [0-9]* ?\| 998 \|/))
   }

@@ -1,8 +1,9 @@
+import Analysis
 import Detectors
 import Primitives
-import Analysis
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("Metrics are bounded, and show what is wrong now")
@@ -10,7 +11,7 @@ struct MetricsReportTests {
   private func series(_ name: String, _ report: Facts, _ options: RenderOptions = .init())
     -> [String]
   {
-    MetricsReport.render(report, options).split(separator: "\n")
+    MetricsReport.render(Diagnosis(report), options).split(separator: "\n")
       .filter { $0.hasPrefix("nacoscope_\(name){") || $0.hasPrefix("nacoscope_\(name) ") }
       .map { String($0.dropFirst("nacoscope_\(name)".count)) }
   }

@@ -85,8 +85,10 @@ struct TerminalTests {
       .paragraph("\(words)"), .list([item, "short"], isNumbered: false),
     ]
     for hasColours in [false, true] {
-      let whole = TextWriter(hasColours: hasColours).text(blocks)
-      let text = TextWriter(hasColours: hasColours, wraps: true).text(blocks)
+      var options = RenderOptions()
+      options.colors = hasColours
+      let whole = TextWriter(options).text(blocks)
+      let text = TextWriter(options, wrappingAt: TextColumns.lineWidth).text(blocks)
       let lines = text.split(separator: "\n").map(String.init)
       #expect(whole.split(separator: "\n").count == 3 && lines.count == 11)
       let long = lines.filter { TextColumns.width($0) > TextColumns.lineWidth }
@@ -109,15 +111,15 @@ struct TerminalTests {
     #expect(
       FollowMessage(finding, .worse, of: report).text(RenderOptions())
         == """
-        06:09:39.767  CRITICAL worse   10.0.3.5:8080 of slow-4 came back on node2 after its removal \
+        06:09:39.767  CRITICAL worse   An older copy from another node brought 10.0.3.5:8080 (slow-4) back on node2 \
         [undone-by-peer, proved]
-                      node2/logs/naming-server.log:95 · Look at the link between node1 and node3: its \
-        delay was above the 3 s limit of cluster requests
+                      node2/logs/naming-server.log:95 · If it is still listed, repeat the operation when the nodes \
+        can reach each other again. For the reason, see the findings on sync, members and raft at that time.
 
         """)
     #expect(
       FollowMessage(report.findings[1], .healed).text(RenderOptions()) == """
-        22:09:40.775Z WARNING  healed  node1 could not sync to node3 [sync-failed, proved]
+        22:09:40.775Z WARNING  healed  node1 could not send its changes to node3 [sync-failed, proved]
 
         """)
   }

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The plain-text report has the Markdown report's content without markup")
 struct TextReportTests {
-  private let lines = TextReport.render(SampleReports.full(), .withAppendix).split(
+  private let lines = TextReport.render(Diagnosis(SampleReports.full()), .withAppendix).split(
     separator: "\n", omittingEmptySubsequences: false)
 
   @Test("titles are underlined, and every section is there")
@@ -13,7 +13,7 @@ struct TextReportTests {
       lines[0].contains("10.0.3.5:8080")
         && lines[1] == String(repeating: "=", count: lines[0].count))
     let titles = zip(lines, lines.dropFirst()).filter { !$1.isEmpty && $1.allSatisfy { $0 == "-" } }
-    let markdown = MarkdownReport.render(SampleReports.full()).split(separator: "\n")
+    let markdown = MarkdownReport.render(Diagnosis(SampleReports.full())).split(separator: "\n")
     let headings: [String] = markdown.filter { $0.hasPrefix("## ") }.map {
       String($0).replacing("`", with: "")
     }
@@ -35,6 +35,7 @@ struct TextReportTests {
 
   @Test("tables that fit the width have aligned columns")
   func columns() {
-    #expect(lines.contains { $0.hasPrefix("Severity  ") || $0.hasPrefix("Rule        ") })
+    #expect(lines.contains { $0.hasPrefix("Link           Copies  ") })
+    #expect(lines.contains { $0.hasPrefix("node1 → node3  212     ") })
   }
 }

@@ -6,6 +6,7 @@ import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("The chart shows instance visibility per node, the most important first")
 struct TimelineChartTests {
@@ -64,19 +65,19 @@ struct TimelineChartTests {
     report.operations = [
       operation(.offline, "node1", at: 60, 200), operation(.offline, "node2", at: 80, 500),
     ]
-    var cut = Facts.NodeProblem()
-    cut.kind = .cutOff
-    cut.nodes = ["node3"]
-    cut.interval = Facts.Interval(from: begin + 55_000, to: begin + 100_000)
-    report.nodeProblems = [cut]
+    report.nodeProblems = [
+      Facts.NodeProblem(
+        kind: .cutOff, nodes: ["node3"],
+        interval: Facts.Interval(from: begin + 55_000, to: begin + 100_000))
+    ]
     return report
   }
 
   private static func lines(_ report: Facts, _ language: Language = .en) -> [String] {
     var options = RenderOptions()
     options.language = language
-    let sections = Wording(report.withWrongListings, options)
-    return ChartBuilder(sections).chart(of: sections.report.timelines).map {
+    let sections = Wording(Diagnosis(report.withWrongListings), options)
+    return ChartBuilder(sections).chart(of: sections.facts.timelines).map {
       TextChartRenderer.lines($0).map(\.plainText)
     } ?? []
   }
@@ -130,7 +131,7 @@ struct TimelineChartTests {
     (incident.nodeProblems, incident.subjects) = (
       report.nodeProblems, [report.timelines[0].subject]
     )
-    let blocks = IncidentChartBuilder(Wording(report.withWrongListings, RenderOptions()))
+    let blocks = IncidentChartBuilder(Wording(Diagnosis(report.withWrongListings), RenderOptions()))
       .chart(of: incident)
     let text = MarkdownReport.render(blocks)
     #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
@@ -170,7 +171,7 @@ struct TimelineChartTests {
 
   @Test("the page allows its own style and script and nothing else")
   func policy() throws {
-    let page = HTMLReport.render(Self.report().withWrongListings)
+    let page = HTMLReport.render(Diagnosis(Self.report().withWrongListings))
     let check = """
       import base64, hashlib, re, sys
       page = sys.stdin.read()
@@ -197,10 +198,10 @@ struct TimelineChartTests {
   @Test("only a live page shows when it was written and reloads itself")
   func kept() {
     var options = RenderOptions()
-    let page = HTMLReport.render(Self.report().withWrongListings, options)
+    let page = HTMLReport.render(Diagnosis(Self.report().withWrongListings), options)
     #expect(!page.contains("id=\"kept\"") && !page.contains("http-equiv=\"refresh\""))
     options.refreshedAt = "2026-11-23 07:12:45 +0800"
-    let live = HTMLReport.render(Self.report().withWrongListings, options)
+    let live = HTMLReport.render(Diagnosis(Self.report().withWrongListings), options)
     #expect(live.contains("<p id=\"kept\">Written 2026-11-23 07:12:45 +0800. This page reloads"))
     #expect(live.contains("<noscript><meta http-equiv=\"refresh\""))
     #expect(live.hasPrefix("<!doctype html>\n<!-- nacoscope.report/1 -->\n"))
@@ -219,7 +220,7 @@ struct TimelineChartTests {
     report.timelines[0].nodes[0].periods += [
       .init(from: from, to: to, state: .unknown), .init(from: to, to: nil, state: .offline),
     ]
-    let rows = HTMLReport.render(report.withWrongListings).split(separator: "\n")
+    let rows = HTMLReport.render(Diagnosis(report.withWrongListings)).split(separator: "\n")
       .filter { $0.hasPrefix("<tr><td data-of=\"Instance\"") }
       .map { $0.replacing("</td>", with: "|").replacing(/<[^>]*>/, with: "") }
     #expect(
@@ -231,14 +232,14 @@ struct TimelineChartTests {
 
   @Test("the page counts changes on the chart's time axis")
   func activity() {
-    let bars = HTMLReport.render(Self.report().withWrongListings)
+    let bars = HTMLReport.render(Diagnosis(Self.report().withWrongListings))
       .matches(of: /<rect class="shown" x="([\d.]+)%"[^>]*><title>[^<]*Changes: 1</)
     #expect(bars.map(\.1) == ["50.00", "66.66"])
   }
 
   @Test("the page describes the chart's bars in text")
   func inWords() {
-    let page = HTMLReport.render(Self.report().withWrongListings)
+    let page = HTMLReport.render(Diagnosis(Self.report().withWrongListings))
     #expect(
       page.contains("<li>node3: still listed after offline or removal, 22:10:39 – 22:11:39</li>"))
     #expect(page.contains("<title>node3: still listed after offline or removal, 22:10:39"))

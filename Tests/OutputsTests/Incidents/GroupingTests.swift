@@ -18,8 +18,6 @@ struct GroupingTests {
     finding.severity = severity
     finding.verdict = .likely
     finding.id = "f-\(rule)-\(port ?? 0)-\(from?.unredacted ?? "")-\(seconds)"
-    finding.title = Bilingual(en: "\(rule) of \(port ?? 0)", zh: "\(rule)").message
-    finding.text = Bilingual(en: "It was \(rule).", zh: "\(rule)").message
     finding.interval = Facts.Interval(from: seconds * 1_000, to: seconds * 1_000 + 500)
     if let port {
       finding.subject.ip = "10.0.1.21"
@@ -30,14 +28,14 @@ struct GroupingTests {
     finding.nodes.from = from
     finding.nodes.to = to
     finding.nodes.operated = asked
-    return finding
+    return finding.observed()
   }
 
   private static func rules(_ findings: [Facts.Finding]) -> [[String]] {
     let names = Dictionary(uniqueKeysWithValues: findings.map { ($0.id, $0.rule) })
     var report = Facts()
     report.findings = findings
-    return FindingGrouping.incidents(of: report).map { $0.findings.compactMap { names[$0] } }
+    return FindingGroup.all(in: Diagnosis(report)).map { $0.findings.compactMap { names[$0] } }
   }
 
   @Test("incidents that differ only in the instance are merged")
@@ -98,13 +96,16 @@ struct GroupingTests {
     report.findings = [8_080, 8_081, 8_082].map {
       Self.finding("instance-expired", .notice, at: 10, port: $0)
     }
-    let text = MarkdownReport.render(report, .withAppendix)
+    let text = MarkdownReport.render(Diagnosis(report), .withAppendix)
     func count(_ word: String) -> Int {
       text.split(separator: "## Appendix")[1].ranges(of: word).count
     }
-    #expect(count("It was instance-expired.") == 1)
-    #expect(count("#### instance-expired of 8080 (and 2 similar)\n") == 1)
-    #expect(count("#### instance-expired") == 1)
-    #expect(count("- instance-expired of 8082 · ") == 1)
+    #expect(count("because no heartbeat arrived.") == 1)
+    #expect(
+      count(
+        "#### 10.0.1.21:8080 (orders) was removed because its heartbeats stopped (and 2 similar)\n")
+        == 1)
+    #expect(count("#### 10.0.1.21") == 1)
+    #expect(count("- 10.0.1.21:8082 (orders) was removed because its heartbeats stopped · ") == 1)
   }
 }

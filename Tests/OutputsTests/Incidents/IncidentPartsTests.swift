@@ -1,10 +1,11 @@
-import Primitives
 import Analysis
 import Detectors
+import Primitives
 import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("The impact, cause, timeline and actions of made incidents")
 struct IncidentPartsTests {
@@ -19,7 +20,7 @@ struct IncidentPartsTests {
     (report.timelines, report.operations) = (
       timelines, timelines.isEmpty ? [] : offline().operations
     )
-    return Wording(report.withWrongListings, RenderOptions())
+    return Wording(Diagnosis(report.withWrongListings), RenderOptions())
   }
 
   private func texts(_ blocks: [DocumentBlock]) -> [String] {
@@ -30,7 +31,7 @@ struct IncidentPartsTests {
     -> [String]
   {
     var incident = incident
-    incident.wrongListings = sections.report.wrongListings.filter { $0.subject.port != nil }
+    incident.wrongListings = sections.facts.wrongListings.filter { $0.subject.port != nil }
     incident.harm = Harm(incident.wrongListings)
     return StatementBuilder(sections).items(
       role, of: StatementBuilder(sections).statements(of: incident)
@@ -39,7 +40,7 @@ struct IncidentPartsTests {
 
   private func impact(_ sections: Wording) -> [String] {
     texts(
-      ImpactTable(harm: Harm(sections.report.wrongListings), sections: sections).blocks(maxRows: 5))
+      ImpactTable(harm: Harm(sections.facts.wrongListings), wording: sections).blocks(maxRows: 5))
   }
 
   private func rows(_ incident: Incident, _ sections: Wording) -> [String] {
@@ -118,8 +119,9 @@ struct IncidentPartsTests {
   func heartbeats(isProved: Bool) {
     var incident = offline()
     incident.operations[0].differential = [
-      .init(cause: .heartbeatAfterOffline, verdict: isProved ? .ruledOut : .notEvaluable),
-      .init(cause: .sync, verdict: .possible),
+      SampleReports.cause(
+        .heartbeatAfterOffline, isProved ? .ruledOut : .notEvaluable, .noBeatAfter),
+      SampleReports.cause(.sync, .possible, .maybeLateOnNode),
     ]
     let cause = items(.explanation, incident, sections())
     #expect(cause.contains { $0.hasPrefix("Ruled out: heartbeats") } == isProved)
@@ -130,20 +132,22 @@ struct IncidentPartsTests {
     arguments: [1, 2, 5, 30], [1, 2, 7])
   func manyTasks(kinds: Int, instances: Int) {
     let issues = (0..<kinds * instances).map { number in
-      Facts.UnresolvedIssue(
-        isCertain: true, subject: Self.instance, nodes: ["node\(number % kinds)"],
-        text: .init("Problem \(number % kinds)."), command: "fix \(number);")
+      var subject = Self.instance
+      subject.port = 1_000 + number
+      return Facts.UnresolvedIssue(
+        .offlineFailed, isCertain: true, subject: subject, nodes: ["node\(number % kinds)"]
+      ).withCommand
     }
     var incident = offline(isOver: false)
     incident.tasks = issues.map { Diagnosis.Task(isCertain: true, source: .open($0)) }
     let shown = MarkdownReport.render(actions(incident, sections()))
-    #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:81` (`pay`): Problem 0"))
-    #expect(issues.allSatisfy { shown.contains($0.text.en) })
+    #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:1000` (`pay`)"))
+    #expect(issues.prefix(kinds).allSatisfy { shown.contains($0.text.en) })
     #expect(
-      shown.contains("--appendix") == (issues.count > 12) && shown.ranges(of: "fix ").count <= 12)
+      shown.contains("--appendix") == (issues.count > 12) && shown.ranges(of: "curl ").count <= 12)
     var options = RenderOptions()
     options.hasAppendix = true
-    let all = MarkdownReport.render(actions(incident, Wording(sections().report, options)))
+    let all = MarkdownReport.render(actions(incident, Wording(sections().diagnosis, options)))
     #expect(issues.allSatisfy { all.contains($0.command?.unredacted ?? "?") })
   }
 
@@ -158,20 +162,19 @@ struct IncidentPartsTests {
   @Test("An action names its instances, begins with the step, and gives only a new reason")
   func imperative() {
     var incident = Incident(kind: .other, isOver: false)
-    let steps: [(Int, String)] = [(81, "Stop it."), (82, "Stop it."), (83, "Try again.")]
-    incident.unresolvedIssues = steps.map { (port: Int, step: String) in
+    let situations: [Facts.UnresolvedIssue.Situation] = [.undone, .undone, .offlineFailed]
+    incident.unresolvedIssues = zip(81..., situations).map { port, situation in
       Facts.UnresolvedIssue(
-        isCertain: true, subject: .init(service: "pay", ip: "10.9.0.4", port: port),
-        since: at(20), text: .init("Port \(port) is still online on all nodes."),
-        advice: [.init(step)])
+        situation, isCertain: true, subject: .init(service: "pay", ip: "10.9.0.4", port: port),
+        nodes: ["west"], since: at(20))
     }
     incident.tasks = incident.unresolvedIssues.map {
       Diagnosis.Task(isCertain: true, source: .open($0))
     }
     #expect(
       texts(self.actions(incident, sections())) == [
-        "Now, for 10.9.0.4:81 (pay), 10.9.0.4:82 (pay): Stop it.",
-        "Now, for 10.9.0.4:83 (pay): Try again. Reason: Port 83 is still online on all nodes.",
+        "Now, for 10.9.0.4:81 (pay), 10.9.0.4:82 (pay): Take it offline again.",
+        "Now, for 10.9.0.4:83 (pay): Try again. Reason: 10.9.0.4:83 (pay) is still online on west: the request to node1 to take it offline failed (500).",
       ])
   }
 
@@ -181,19 +184,19 @@ struct IncidentPartsTests {
     incident.tasks = [("pay", "east"), ("cart", "west")].map {
       (service: InputText, node: InputText) in
       let issue = Facts.UnresolvedIssue(
-        kind: .empty, subject: .init(service: service), nodes: [node],
-        text: .init("\(service.unredacted) is empty."), advice: [.init("Start it.")])
+        .lost, kind: .empty, subject: .init(service: service), nodes: [node])
       return Diagnosis.Task(isCertain: false, source: .open(issue))
     }
     let actions = texts(self.actions(incident, sections()))
-    #expect(actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: Start it."))
+    #expect(
+      actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: If it should run, start it.")
+    )
   }
 
   @Test("A trigger that the summary describes is still named")
   func knownTrigger() {
-    var pause = Facts.NodeProblem(
+    let pause = Facts.NodeProblem(
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
-    pause.text = .init("west wrote no logs for 5 s.")
     let cause = items(.explanation, Incident(kind: .nodeProblem, nodeProblems: [pause]), sections())
     #expect(
       cause.first?.contains("): A pause of the Nacos process on west (10:00:10 – 10:00:15).")
@@ -206,15 +209,15 @@ struct IncidentPartsTests {
     withoutPort.subject.port = nil
     incident.operations += incident.operations
     #expect(
-      sections([withoutPort, history(west: [50])]).instanceHistories(of: incident).map(\.subject)
+      sections([withoutPort, history(west: [50])]).facts.instanceHistories(of: incident).map(
+        \.subject)
         == [Self.instance])
   }
 
   @Test("The text of a node problem is stated once, by the highest statement")
   func statedOnce() {
-    var pause = Facts.NodeProblem(
+    let pause = Facts.NodeProblem(
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
-    pause.text = .init("west wrote no logs for 5 s.")
     let statements = StatementBuilder(sections()).statements(
       of: Incident(kind: .nodeProblem, nodeProblems: [pause]))
     #expect(statements.filter { $0.text.plainText == pause.text.en }.map(\.role) == [.cause])

@@ -1,10 +1,11 @@
-import Primitives
 import Analysis
 import Detectors
+import Primitives
 import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("An incident is one cause with its consequences, and its summary names both")
 struct IncidentTests {
@@ -31,9 +32,7 @@ struct IncidentTests {
     Facts.NodeProblem(
       id: "d-\(start)", kind: kind, nodes: [InputText(node)], interval: during(start, start + 40),
       isOver: true, verdict: .proved,
-      title: Message("\(node) was \(kind)"),
-      advice: kind == .down ? [] : [Bilingual(en: "Check \(node). Then relax.", zh: "检查。").message],
-      wording: ("\(kind)", 7_848), isOrderly: kind == .down)
+      isOrderly: kind == .down)
   }
 
   private static func finding(_ rule: Rule, _ subject: Facts.Subject, at start: Int64)
@@ -42,7 +41,8 @@ struct IncidentTests {
     Facts.Finding(
       id: "f-\(rule)-\(start)", rule: rule.rawValue, variant: RuleVariant.main.rawValue,
       severity: .warning, verdict: .proved, subject: subject,
-      interval: during(start, start + 5), healed: true, title: Message(rule.rawValue))
+      interval: during(start, start + 5), healed: true
+    ).observed()
   }
 
   private static func offline(_ lag: Facts.PropagationLag) -> Facts.Operation {
@@ -56,7 +56,7 @@ struct IncidentTests {
       ])
   }
 
-  private var sections: Wording { Wording(report, RenderOptions()) }
+  private var sections: Wording { Wording(Diagnosis(report), RenderOptions()) }
 
   private func mainSummary() throws -> (title: String, text: String) {
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
@@ -91,10 +91,11 @@ struct IncidentTests {
         "but node2 got the change 31 s late, because node2 was paused"
       ))
     #expect(text.contains("node1 and node3 applied the change within 2 s"))
-    #expect(text.hasSuffix("To avoid a repeat, check node2."))
+    #expect(
+      text.hasSuffix("To avoid a repeat, check the GC log, the CPU limit and the host of node2."))
     #expect(!text.contains("Heartbeats"))
     report.operations[0].differential = [
-      .init(cause: .heartbeatAfterOffline, verdict: .ruledOut)
+      SampleReports.cause(.heartbeatAfterOffline, .ruledOut, .noBeatAfter)
     ]
     #expect(try !mainSummary().text.contains("Heartbeats"))
     var beats = Self.finding(.heartbeatAfterOffline, Self.instance("cart"), at: 20)
@@ -102,7 +103,7 @@ struct IncidentTests {
     report.findings.append(beats)
     #expect(try mainSummary().text.contains("Heartbeats were not the cause."))
     var failed = Facts.UnresolvedIssue(
-      kind: .stillShown, reason: .failed, subject: Self.instance("mail"), since: Self.at(20))
+      .failed, reason: .failed, subject: Self.instance("mail"), since: Self.at(20))
     (failed.cause, failed.isCertain) = ("d-0", true)
     report.unresolvedIssues = [failed]
     #expect(try mainSummary().text.contains("A request for 172.20.0.9:9000 (mail) failed"))
@@ -144,12 +145,13 @@ struct IncidentTests {
   mutating func order() throws {
     addCuts([(1, 30), (5, 20), (0, 0), (3, 30)])
     func numbers(_ report: Facts) -> [Int?] {
-      Wording(report, RenderOptions()).incidents.map(\.number)
+      Wording(Diagnosis(report), RenderOptions()).incidents.map(\.number)
     }
+    let whole = Diagnosis(report)
     #expect(numbers(report) == [2, 4, 1, 3])
     #expect(
-      numbers(try #require(report.only(incident: 4))) == [4] && report.only(incident: 5) == nil)
-    #expect(numbers(report.about("s3-0")) == [4])
+      numbers(try #require(whole.only(incident: 4)).facts) == [4] && whole.only(incident: 5) == nil)
+    #expect(numbers(whole.about("s3-0").facts) == [4])
     report.nodeProblems[0].nodes = ["node1"]
     report.match([.init(rule: "cut-off", about: "node1", because: "planned")])
     #expect(numbers(report) == [2, 4, 3])
@@ -177,17 +179,20 @@ struct IncidentTests {
   }
 
   @Test("failed clicks on one service are one task")
-  mutating func failedClicks() {
+  mutating func failedClicks() throws {
     report.unresolvedIssues = (["cart", "mail", "cart"] as [InputText]).enumerated().map {
       Facts.UnresolvedIssue(
-        reason: .unnamed, subject: .init(service: $1), since: Self.at(Int64($0)),
-        operation: "o-\($0)", text: Message("A click failed."))
+        .clickOnService, reason: .unnamed, subject: .init(service: $1), since: Self.at(Int64($0)),
+        operation: "o-\($0)")
     }
     let texts = ShortAnswerBuilder(sections).entries(sections.tasks).map {
       $0.paragraph(sections.words).plainText
     }
+    try #require(texts.count == 2)
+    #expect(texts[0].hasPrefix("A click on an instance of cart failed"))
+    #expect(texts[1].hasPrefix("A click on an instance of mail failed"))
     #expect(
-      texts == ["A click failed. 1 more change of this service failed too.", "A click failed."])
+      texts.map { $0.contains("1 more change of this service failed too.") } == [true, false])
   }
 
   @Test("dropped instances count as back only once the node that dropped them has them again")
@@ -228,7 +233,7 @@ struct IncidentTests {
     var options = RenderOptions()
     options.all = true
     func lastLine() -> String {
-      ShortAnswerBuilder(Wording(report, options)).happened().last?.statements.last?.text
+      ShortAnswerBuilder(Wording(Diagnosis(report), options)).happened().last?.statements.last?.text
         .plainText ?? ""
     }
     #expect(lastLine().hasSuffix(rule == .instanceExpired ? ")." : "use nacoscope status --all."))
@@ -262,19 +267,23 @@ struct IncidentTests {
     report.nodes[0].logs[0].records = 100_000
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.nodes.affected, error.measured) = (["node2"], [.count: 7])
-    error.title = Message("MySQL is slow")
-    error.text = Message("Usual cause: A lock. It was logged 7 times.")
-    error.usualCause = Message("Usual cause: A lock.")
+    error.setPattern(
+      .init(
+        title: Bilingual("MySQL is slow"), cause: Bilingual("A lock."),
+        remedy: Bilingual("Free it.", "请释放。")), isRepeated: true)
+    #expect(error.text.en == "Usual cause: A lock. It was logged 7 times.")
     report.findings = [error]
     let text = try mainSummary().text
     #expect(text.hasPrefix("node2 logged 7 errors ("))
-    #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock."))
+    #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock. To avoid a repeat, free it."))
   }
 
   private static func failedCalls(_ count: Int, at start: Int64) -> Facts.Finding {
     var calls = finding(.failedCalls, instance("cart"), at: start)
-    calls.calls = Facts.FailedCalls(
-      consumer: "web", service: "cart", count: count, first: at(start), last: at(start + 5))
+    calls.setCalls(
+      Facts.FailedCalls(
+        consumer: "web", service: "cart", count: count, first: at(start), last: at(start + 5)),
+      in: Facts())
     return calls
   }
 
@@ -303,7 +312,7 @@ struct IncidentTests {
     (push.nodes.affected, push.subscriber) = (["node1"], "172.20.0.7")
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.nodes.affected, error.lost, error.isAboutNacos) = (["web"], "Nacos", true)
-    error.title = Bilingual(en: "The client lost Nacos", zh: "客户端断开").message
+    error.setPattern(.init(title: Bilingual("The client lost Nacos", "客户端断开")))
     (report.findings, report.applications) = ([push, error], ["web"])
     #expect(sections.incidents.count == 1)
     #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
@@ -334,9 +343,8 @@ struct IncidentTests {
   @Test("similar findings are named by the field in which their titles differ")
   func similarNames() {
     let findings = (1...2).map { number in
-      var one = Self.finding(.memberFlapping, .init(), at: Int64(number))
-      one.titleFields = ["peer": "nacos-\(number):8848"]
-      return one
+      Self.finding(.memberFlapping, .init(), at: Int64(number)).observed(
+        detail: "nacos-\(number):8848")
     }
     #expect(
       SimilarFindingsWording(sections).similarSuffix(findings[0], in: findings).plainText
@@ -347,11 +355,11 @@ struct IncidentTests {
   mutating func riskTitle() {
     report.findings = [Self.finding(.writeNotForwarded, Self.instance("cart"), at: 5)]
     report.findings[0].healed = nil
-    report.findings[0].title =
-      Bilingual(en: "A write went to the wrong node", zh: "写请求发错了节点").message
+    report.findings[0].nodes.operated = "node1"
     #expect(
       PostMortem(sections).title.plainText
-        == "A risk needs attention: a write went to the wrong node")
+        == "A risk needs attention: 172.20.0.9:9000 (cart) was registered on node1, which is not responsible for it"
+    )
   }
 
   @Test("nodes that are misconfigured together are one incident")
@@ -440,7 +448,7 @@ struct IncidentTests {
         ])
     }
     report.unresolvedIssues = [
-      .init(kind: .empty, reason: .lost, subject: .init(service: "mail"), since: Self.at(51))
+      .init(.lost, kind: .empty, reason: .lost, subject: .init(service: "mail"), since: Self.at(51))
     ]
     let (title, text) = try mainSummary()
     #expect(title == "Host 172.20.0.9 left with its instances of 3 services")
@@ -453,15 +461,19 @@ struct IncidentTests {
   @Test("a failed start explains why its node is down, and gives the next step")
   mutating func failedStart() throws {
     report.nodeProblems = [Self.problem(.down, of: "node2", at: 0)]
-    (report.nodeProblems[0].isOver, report.nodeProblems[0].isOrderly) = (false, false)
+    report.nodeProblems[0].isOver = false
+    report.nodeProblems[0].become(.down)
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.severity, error.disposition, error.nodes.affected) = (.critical, .toDo, ["node2"])
-    error.title = Bilingual(en: "MySQL refused the login", zh: "MySQL 拒绝登录").message
-    error.advice = [Bilingual(en: "Correct db.password.0.", zh: "更正 db.password.0。").message]
+    error.setPattern(
+      .init(
+        title: Bilingual("MySQL refused the login", "MySQL 拒绝登录"),
+        cause: Bilingual("A wrong password.", "密码错误。"),
+        remedy: Bilingual("Correct db.password.0.", "更正 db.password.0。")))
     report.findings = [error]
     #expect(sections.incidents.map(\.isOver) == [false])
-    #expect(
-      try mainSummary().text.hasSuffix(
-        "because MySQL refused the login. Next step: correct db.password.0."))
+    let text = try mainSummary().text
+    #expect(text.contains("because MySQL refused the login."))
+    #expect(text.hasSuffix("Next step: correct db.password.0."))
   }
 }

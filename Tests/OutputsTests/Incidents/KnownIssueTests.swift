@@ -1,6 +1,7 @@
 import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("A known finding removes only its own tasks")
@@ -13,11 +14,7 @@ struct KnownIssueTests {
     subjects[1].service = "other"
     subjects[2].group = "other"
     subjects[3].namespace = "other"
-    report.unresolvedIssues = subjects.map { subject in
-      var issue = Facts.UnresolvedIssue()
-      issue.subject = subject
-      return issue
-    }
+    report.unresolvedIssues = subjects.map { Facts.UnresolvedIssue(.unknown, subject: $0) }
     report.match([Facts.KnownIssue(rule: report.findings[0].rule, because: "a test")])
     #expect(report.withoutKnown.unresolvedIssues.map(\.subject) == Array(subjects[1...]))
   }

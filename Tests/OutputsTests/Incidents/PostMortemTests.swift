@@ -27,15 +27,14 @@ struct PostMortemTests {
       error.nodes.affected = ["node\(number)"]
       error.interval = Facts.Interval(
         from: SampleReports.start + Int64(number) * 3_600_000, to: end)
-      error.title = Message("Disk \(number) is full")
-      error.advice = [Message("Free disk \(number).")]
+      error.setPattern("Disk \(number) is full", remedy: "Free disk \(number).")
       return error
     }
     return report
   }
 
   private static func body(_ report: Facts) -> [Substring] {
-    MarkdownReport.render(report).split(separator: "\n").prefix { $0 != "## Appendix" }
+    MarkdownReport.render(Diagnosis(report)).split(separator: "\n").prefix { $0 != "## Appendix" }
   }
 
   @Test("incidents beyond the hundredth are only rows, but keep their tasks", arguments: [7, 102])
@@ -54,9 +53,9 @@ struct PostMortemTests {
     "tasks with the same repair are one, if they are on the same node", arguments: [true, false])
   func sameRepair(isSameNode: Bool) {
     var report = Self.report(errors: 2)
-    report.findings[1].advice = report.findings[0].advice
+    report.findings[1].setPattern("Disk 2 is full", remedy: "Free disk 1.")
     if isSameNode { report.findings[1].nodes = report.findings[0].nodes }
-    let answer = ShortAnswer(Wording(report, RenderOptions()))
+    let answer = ShortAnswer(Wording(Diagnosis(report), RenderOptions()))
     #expect(answer.verdict.headline.plainText.hasPrefix(isSameNode ? "1 thing " : "2 things "))
     #expect(answer.parts[0].entries.flatMap { $0.texts(.harm) }.count == 2)
   }
@@ -74,21 +73,26 @@ struct PostMortemTests {
     report.findings[1].rule = Rule.clockSkew.rawValue
     report.findings[1].variant = ""
     report.findings[1].disposition = nil
-    report.findings[1].title = Message("The clock of node2 is ahead")
-    report.findings[1].advice = [Message("Set it.")]
+    report.findings[1].measured = [.offMs: 5_000]
+    report.findings[1] = report.findings[1].observed()
     let lines = Self.body(report)
-    #expect(lines.last == "**Risk**: The clock of node2 is ahead. Set it.")
+    #expect(
+      lines.last
+        == "**Risk**: The clock of node2 is 5.00 s ahead. Synchronise the clocks (NTP, chrony).")
     #expect(lines.count { $0.contains("clock of node2") } == 1)
   }
 
   @Test("a saved report is recognised whatever its title", arguments: Language.allCases)
   func recognised(_ language: Language) {
     var long = Self.report(errors: 1)
-    long.findings[0].title = Message(String(repeating: "磁盘 ", count: 2_000))
+    long.findings[0].setPattern("{what}", fields: ["what": String(repeating: "磁盘 ", count: 2_000)])
     var options = RenderOptions()
     options.language = language
     for report in [Facts(), Self.report(errors: 2), long] {
-      for text in [MarkdownReport.render(report, options), TextReport.render(report, options)] {
+      for text in [
+        MarkdownReport.render(Diagnosis(report), options),
+        TextReport.render(Diagnosis(report), options),
+      ] {
         #expect(ToolOutputKind(head: Array(text.utf8).prefix(ToolOutputKind.headCount)) == .report)
       }
     }

@@ -26,7 +26,7 @@ struct SeparateFaultsTests {
     report.nodeProblems.append(
       Facts.NodeProblem(
         id: "d-\(from)", kind: kind, nodes: ["node2"], interval: Self.during(from, to),
-        isOver: true, verdict: .proved, title: Message("node2 was \(kind.rawValue)"),
+        isOver: true, verdict: .proved,
         findings: [id]))
   }
 
@@ -38,14 +38,15 @@ struct SeparateFaultsTests {
       Facts.Finding(
         id: id, rule: rule.rawValue, severity: .critical, verdict: .proved,
         subject: subject ?? Facts.Subject(), nodes: Facts.NodeRoles(affected: ["node2"]),
-        interval: Self.during(from, to), healed: true, title: Message(rule.rawValue)))
+        interval: Self.during(from, to), healed: true
+      ).observed())
     return id
   }
 
-  private var groups: [Facts.FindingGroup] { FindingGrouping.incidents(of: report) }
+  private var groups: [FindingGroup] { FindingGroup.all(in: Diagnosis(report)) }
 
   private var titles: [String] {
-    let sections = Wording(report, RenderOptions())
+    let sections = Wording(Diagnosis(report), RenderOptions())
     return sections.incidents.map { IncidentSummary($0, sections).title.plainText }.sorted()
   }
 
@@ -58,7 +59,7 @@ struct SeparateFaultsTests {
     for host in 3...5 { add(.expiredWhileBeating, host: host, 370, 371) }
     report.addRowsOfFindings()
     report.wrongListings[0].to = report.wrongListings[1].to
-    let expected = [2, 3].map { "node2 was cut-off; \($0) instances affected" }
+    let expected = [2, 3].map { "node2 was cut off from the other nodes; \($0) instances affected" }
     #expect(groups.map(\.title.en) == expected && titles == expected)
     #expect(groups.map(\.interval) == [Self.during(0, 55), Self.during(350, 400)])
   }

@@ -80,7 +80,7 @@ struct SchemaTests {
       operation.status = nil
       operation.requestedAt = nil
       operation.differential = CandidateCause.Name.allCases.map {
-        SampleReports.cause($0, .possible, Bilingual(en: "x", zh: "x").message, ["e1"])
+        SampleReports.cause($0, .possible, .noBeatAfter, ["e1"])
       }
       return operation
     }

@@ -1,6 +1,7 @@
 import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("Ids")

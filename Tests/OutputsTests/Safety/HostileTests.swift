@@ -1,12 +1,15 @@
+import JSON
 import Primitives
 import Sweeps
 import Testing
 
+@testable import Documents
 @testable import Outputs
 
 @Suite("Hostile text is escaped in every output")
 struct HostileTests {
-  static let benign = ParsedMarkdown(MarkdownReport.render(HostileTexts.everything("x"))).skeleton
+  static let benign = ParsedMarkdown(MarkdownReport.render(Diagnosis(HostileTexts.everything("x"))))
+    .skeleton
 
   @Test(
     "markdown keeps its structure and links only to evidence",
@@ -15,7 +18,7 @@ struct HostileTests {
     for language in HostileTexts.attacks.contains(hostile) ? [Language.en, .zh] : [.en] {
       var options = RenderOptions()
       options.language = language
-      let text = MarkdownReport.render(HostileTexts.everything(hostile), options)
+      let text = MarkdownReport.render(Diagnosis(HostileTexts.everything(hostile)), options)
       expectNoInvisible(text)
       let reading = ParsedMarkdown(text)
       #expect(reading.isClosed)
@@ -29,14 +32,14 @@ struct HostileTests {
 
   @Test("a page keeps its tags and attributes", arguments: Sweep.cases(HostileTexts.all, every: 3))
   func page(_ hostile: String) {
-    let text = HTMLReport.render(HostileTexts.everything(hostile))
+    let text = HTMLReport.render(Diagnosis(HostileTexts.everything(hostile)))
     expectNoInvisible(text)
     // Text of only spaces is omitted like empty text.
     guard hostile.contains(where: { $0 != " " }) else { return }
     #expect(HostileTests.tags(text) == HostileTests.benignTags)
   }
 
-  private static let benignTags = tags(HTMLReport.render(HostileTexts.everything("x")))
+  private static let benignTags = tags(HTMLReport.render(Diagnosis(HostileTexts.everything("x"))))
 
   /// Every tag of a page with its attribute names, tokenised as a browser would.
   private static func tags(_ page: String) -> [String] {
@@ -67,13 +70,13 @@ struct HostileTests {
   func brief(_ hostile: String) {
     let isLong = HostileTexts.attacks.contains(hostile)
     for text in isLong ? [hostile, String(repeating: hostile, count: 100)] : [hostile] {
-      expectNoInvisible(ShortAnswerText.render(HostileTexts.everything(text)))
+      expectNoInvisible(ShortAnswerText.render(Diagnosis(HostileTexts.everything(text))))
     }
   }
 
   @Test("plain text sends no control byte", arguments: HostileTexts.attacks)
   func plain(_ hostile: String) {
-    expectNoInvisible(TextReport.render(HostileTexts.everything(hostile)))
+    expectNoInvisible(TextReport.render(Diagnosis(HostileTexts.everything(hostile))))
   }
 
   @Test("terminal lines stay one line each and send no control byte", arguments: HostileTexts.all)
@@ -96,7 +99,7 @@ struct HostileTests {
 
   @Test("a name cannot break out of a Prometheus label")
   func metrics() {
-    let text = MetricsReport.render(HostileTexts.texts("a\"\u{301}\\b"))
+    let text = MetricsReport.render(Diagnosis(HostileTexts.texts("a\"\u{301}\\b")))
     #expect(text.utf8.firstRange(of: "node=\"a\\\"\u{301}\\\\b\"".utf8) != nil)
   }
 

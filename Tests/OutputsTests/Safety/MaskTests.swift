@@ -2,6 +2,7 @@ import Primitives
 import Sweeps
 import Testing
 
+@testable import Documents
 @testable import Outputs
 
 @Suite("Masked addresses have one pseudonym each, the same in every output")
@@ -92,7 +93,7 @@ struct MaskTests {
     var options = RenderOptions()
     let mask = MaskTests.mask
     options.mask = mask
-    let markdown = MarkdownReport.render(report, options)
+    let markdown = MarkdownReport.render(Diagnosis(report), options)
     let json = JSONReport.render(report, options)
     let line = FollowMessage(report.findings[0], of: report).text(options)
     for text in [markdown, json, line] {
@@ -113,7 +114,7 @@ struct MaskTests {
     report.applications = ["10.9.8.7"]
     var options = RenderOptions()
     options.mask = Self.mask
-    let text = ShortAnswerText.render(report, options)
+    let text = ShortAnswerText.render(Diagnosis(report), options)
     #expect(!text.contains("10.9.8."))
     for address in ["10.9.8.5", "10.9.8.7"] { #expect(text.contains(Self.mask.apply(address))) }
   }

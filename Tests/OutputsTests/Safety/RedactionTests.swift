@@ -14,8 +14,9 @@ struct RedactionTests {
     row.evidence = "password=S3CRET"
     func outputs() -> [String] {
       [
-        JSONReport.render(report, options), MarkdownReport.render(report, options),
-        ShortAnswerText.render(report, options), TextReport.render(report, options),
+        JSONReport.render(report, options), MarkdownReport.render(Diagnosis(report), options),
+        ShortAnswerText.render(Diagnosis(report), options),
+        TextReport.render(Diagnosis(report), options),
         FollowMessage(report.findings[0], of: report).text(options),
         TraceReport.render([row], what: "token=S3CRET", options),
       ]

@@ -1,9 +1,10 @@
-import Primitives
 import Analysis
 import Detectors
 import Input
+import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("Instance lists as input")
@@ -34,7 +35,7 @@ struct InstanceListTests {
   {
     var report = Facts()
     report.status = logged
-    report.merge(
+    report = report.applying(
       [try #require(HTTPTranscript(Array(text.utf8)))], until: until)
     report.status = report.status?.selecting(StatusQuery(all: true))
     return report
@@ -73,7 +74,8 @@ struct InstanceListTests {
     #expect(
       report.unresolvedIssues.map(\.nodes) == [[InputText(node)]] && report.inputProblems.isEmpty)
     #expect(report.tasks.map(\.isCertain) == [true])
-    #expect(ToolOutputKind(head: Array(ShortAnswerText.render(report).utf8)[...]) == .report)
+    #expect(
+      ToolOutputKind(head: Array(ShortAnswerText.render(Diagnosis(report)).utf8)[...]) == .report)
   }
 
   private static let forms: [(path: String, body: String, state: ListingState)] = [
@@ -92,7 +94,7 @@ struct InstanceListTests {
   func absence(path: String, body: String, state: ListingState) throws {
     let report = try report("\(Self.curl("n1", path))\n\(body)\n\(Self.curl("n2"))\n\(Self.long)")
     #expect(states(report) == [state, .online])
-    #expect(!ShortAnswerText.render(report).contains("the same instances"))
+    #expect(!ShortAnswerText.render(Diagnosis(report)).contains("the same instances"))
   }
 
   @Test(
@@ -120,11 +122,11 @@ struct InstanceListTests {
     "An unusable response names the right request, and prevents an all-clear", arguments: failures)
   func unusable(body: String, advice: String) throws {
     let others = "$ \(Self.curl("n2"))\n\(Self.long)\n$ \(Self.curl("n3"))\n\(Self.long)"
-    #expect(ShortAnswerText.render(try report(others)).contains("the same instances"))
+    #expect(ShortAnswerText.render(Diagnosis(try report(others))).contains("the same instances"))
     let report = try report("$ \(Self.curl("n1"))\n\(body)\n\(others)")
     #expect(states(report) == [.unknown, .online, .online])
     #expect(report.inputProblems.map { $0.message.en.contains(advice) } == [true])
-    #expect(!ShortAnswerText.render(report).contains("the same instances"))
+    #expect(!ShortAnswerText.render(Diagnosis(report)).contains("the same instances"))
   }
 
   @Test("A list overrides the logs only if it is newer than their last change")
@@ -165,7 +167,7 @@ struct InstanceListTests {
     clicked.status = logged
     let later = Facts.Interval(from: Self.changed + 5_000, to: Self.changed + 5_100)
     clicked.operations = [.init(kind: .write, requestedAt: .init(node: "n1", interval: later))]
-    clicked.merge(
+    clicked = clicked.applying(
       [try #require(HTTPTranscript(Array(Self.short.utf8)))], until: nil)
     #expect(states(clicked) == [.unknown])
 
@@ -177,8 +179,10 @@ struct InstanceListTests {
   func loggedLag() throws {
     var report = Facts()
     let service = Facts.Subject(group: "G", service: "pay")
-    report.unresolvedIssues = [.init(reason: .neverArrived, subject: service, nodes: ["#2"])]
-    report.merge(
+    report.unresolvedIssues = [
+      .init(.changeNotSeen, reason: .neverArrived, subject: service, nodes: ["#2"])
+    ]
+    report = report.applying(
       [try #require(HTTPTranscript(Array((Self.short + Self.long).utf8)))], until: nil)
     #expect(report.unresolvedIssues.map(\.subject.address) == ["10.8.1.2:70"])
   }
@@ -204,8 +208,10 @@ struct InstanceListTests {
   @Test(
     "The list command follows the context path and login, and has no shell syntax from the input")
   func command() {
-    let command = InstanceListCommand(contextPath: "/disco", needsLogin: true)
-      .text(for: Facts.Subject(service: "a'b"), addresses: ["$(id)", "n1"])
+    let command = ListRequest(
+      Facts.Subject(service: "a'b"), addresses: ["$(id)", "n1"],
+      api: NodeAPI(contextPath: "/disco", needsLogin: true)
+    ).command.unredacted
     #expect(
       command.hasPrefix(
         "curl -si 'http://n1:8848/disco/v1/ns/instance/list?serviceName=a%27b&accessToken=***'"))

@@ -31,7 +31,7 @@ private struct AskedCluster {
 
   var report: Facts {
     var report = Facts()
-    report.merge(registry, withFindings: true)
+    report = report.applying(registry, withFindings: true)
     return report
   }
 
@@ -43,7 +43,7 @@ private struct AskedCluster {
       let report = report
       var lines: [String] = []
       _ = feed.update(
-        report, at: FollowMoment(of: report, reached: Instant.distantPast.milliseconds),
+        Diagnosis(report), at: FollowMoment(of: report, reached: Instant.distantPast.milliseconds),
         deliver: {
           let words = $0.text(RenderOptions()).prefix { $0 != "\n" }.split(separator: " ")
           lines.append(words.dropFirst().joined(separator: " "))

@@ -1,8 +1,9 @@
-import Primitives
 import Analysis
 import Detectors
+import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
 
 @Suite("What successive answers of the members prove")
@@ -46,7 +47,7 @@ struct RegistryTests {
   private func report(_ registry: Registry) -> Facts {
     var report = Facts()
     report.status = ClusterStatus()
-    report.merge(registry, withFindings: true)
+    report = report.applying(registry, withFindings: true)
     return report
   }
 

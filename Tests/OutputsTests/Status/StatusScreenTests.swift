@@ -3,6 +3,8 @@ import Detectors
 import Primitives
 import Testing
 
+@testable import Diagnosis
+@testable import Documents
 @testable import Outputs
 
 @Suite("The screen of status --watch")
@@ -49,7 +51,7 @@ struct StatusScreenTests {
   }
 
   private var issue: Facts.UnresolvedIssue {
-    .init(kind: .empty, isCertain: true, text: .init("It is empty."), advice: [.init("Start it.")])
+    .init(.vanished, kind: .empty, isCertain: true, subject: .init(service: "pay"))
   }
 
   private func lines(
@@ -71,7 +73,7 @@ struct StatusScreenTests {
         "  nacos-3  local       3 s ago    at least 21 s  –",
         "  SERVICE  INSTANCE       nacos-1  nacos-2  nacos-3",
         "  billing  10.4.0.1:9000  offline  offline  ONLINE",
-        "OPEN TASKS", "> To do: It is empty.", "LATEST OPERATIONS",
+        "OPEN TASKS", "> To do: 1 service has no online instance: pay", "LATEST OPERATIONS",
         "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3",
         "    waiting",
         "q: quit  ?: help  /: filter  ↑↓: move  Tab: next list  Enter: open task",
@@ -104,7 +106,7 @@ struct StatusScreenTests {
     #expect(rows.count >= 9)
     #expect(lines.contains("  1–\(rows.count) of 40"))
     #expect(lines.contains { $0.hasPrefix("  nacos-7") })
-    #expect(lines.contains("> To do: It is empty."))
+    #expect(lines.contains("> To do: 1 service has no online instance: pay"))
     #expect(lines.contains { $0.contains("nacos-7 waiting") })
   }
 
@@ -142,7 +144,7 @@ struct StatusScreenTests {
     #expect(lines(report).filter { $0.contains("To do") } == ["> " + line])
     let opened = context(after: [.open], on: report)
     #expect(
-      lines(report, opened)[0] == line && lines(report, opened).joined().contains("Start it."))
+      lines(report, opened)[0] == line && lines(report, opened).joined().contains("start it."))
     let end = lines(report, context(after: [.open, .pageDown, .pageDown], on: report))
     #expect(end[22].hasPrefix("- 10.4.0.30:9000") && end[23].contains("Esc: back"))
     #expect(lines(report, context(after: [.open, .back], on: report)) == lines(report))
@@ -171,7 +173,9 @@ struct StatusScreenTests {
       found.filter { $0.contains("10.4.0.") }.map { $0.contains("10.4.0.25:") } == [true, true])
     #expect(lines(typing: "/quo").contains { $0.hasPrefix("> Quotes") })
     let none = lines(typing: "/zz")
-    #expect(none.first == lines(typing: "").first && none.contains("> To do: It is empty."))
+    #expect(
+      none.first == lines(typing: "").first
+        && none.contains("> To do: 1 service has no online instance: pay"))
     #expect(none.contains("INSTANCES  none matches the filter"))
     #expect(lines(typing: "/zz", then: [.open, .back]) == lines(typing: ""))
     #expect(lines(typing: "/zz", then: [.open, .character("q")]).isEmpty)

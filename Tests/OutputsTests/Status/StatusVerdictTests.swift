@@ -4,7 +4,9 @@ import Input
 import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("status passes an expectation only without doubt")
 struct StatusVerdictTests {
@@ -64,7 +66,7 @@ struct StatusVerdictTests {
   func doubts() {
     let defects: [(inout Facts) -> Void] = [
       { $0.status?.membersWithoutLogs = ["10.4.9.3:8848"] }, { $0.shutdown = Self.end },
-      { $0.inputProblems = [.init("west/naming-push.log", Message("unreadable"))] },
+      { $0.inputProblems = [.init("west/naming-push.log", .error(Bilingual("unreadable")))] },
       { $0.nodes = [] }, { $0.status?.areMembersKnown = false },
     ]
     for apply in defects {
@@ -146,14 +148,17 @@ struct StatusVerdictTests {
       var report = report(row(states))
       report.unresolvedIssues = [
         .init(
-          reason: .neverArrived, isCertain: isCertain, subject: .init(service: "billing"),
-          nodes: ["west"], text: Message("An instance of billing is still online on west."))
+          .offlineNotApplied, reason: .neverArrived, isCertain: isCertain,
+          subject: .init(service: "billing"), nodes: ["west"])
       ]
       return StatusVerdict(report, query, expecting: nil)
     }
     let all = verdict(StatusQuery())
     #expect(all.outcome == .no && all.headline.en == "The nodes disagree about 1 instance.")
-    #expect(all.doubts.map(\.en) == ["An instance of billing is still online on west."])
+    #expect(
+      all.doubts.map(\.en) == [
+        "billing is still online on west, which has not applied the offline."
+      ])
     #expect(verdict(StatusQuery(service: "billing")).outcome == .no)
     for doubtful in [
       verdict(StatusQuery(), isCertain: false), verdict(StatusQuery(what: "10.4.0.7")),

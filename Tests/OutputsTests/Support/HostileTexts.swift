@@ -1,7 +1,8 @@
-import Detectors
 import Analysis
+import Detectors
 import Primitives
 
+@testable import Diagnosis
 @testable import Outputs
 
 /// Injection strings, and reports that contain them in every text field.
@@ -47,8 +48,15 @@ enum HostileTexts {
   ///
   /// Ids and enumerated values are kept, so that the report still matches the schema.
   static func texts(_ hostile: String) -> Facts {
-    let (text, says) = (InputText(hostile), Message(hostile))
+    let text = InputText(hostile)
+    let reason = Facts.Cause.Reason(because: .neverOnNode, node: text, number: 0)
     var report = SampleReports.full()
+    var error = Facts.Finding(
+      id: "f-4", rule: Rule.loggedError.rawValue, severity: .warning, verdict: .proved,
+      nodes: .init(affected: [text]), interval: report.span, healed: true, evidence: ["e7"])
+    // A logged field is a whole title, and a part of a cause and of a step.
+    error.setPattern(
+      "{what}", cause: "{what}", remedy: "Look for {what}.", fields: ["what": hostile])
     report.arguments.update { $0 = text }
     report.nodes.update {
       ($0.id, $0.addresses, $0.version) = (text, [text], (text, text))
@@ -60,7 +68,7 @@ enum HostileTexts {
       one.executedAt?.node = text
       one.by? = (text, text)
       one.effects.update { $0.node = text }
-      one.differential.update { $0.because = says }
+      one.differential.update { $0.reason = reason }
     }
     report.findings.update { one in
       if one.subject.ip != nil { one.subject = subject(text) }
@@ -68,15 +76,22 @@ enum HostileTexts {
       one.nodes.from? = text
       one.nodes.to? = text
       one.nodes.affected.update { $0 = text }
-      (one.title, one.text) = (says, says)
-      one.advice.update { $0 = says }
-      one.alternatives.update { $0.because = says }
+      one = one.observed(detail: text)
+      one.alternatives.update { $0.reason = reason }
     }
+    report.findings.append(error)
+    var cut = NodeProblem(
+      kind: .cutOff, nodes: [], began: Instant(SampleReports.start),
+      ended: Instant(SampleReports.start + 9_000), isOver: true, verdict: .proved)
+    cut.peers = [hostile]
+    report.nodeProblems = [Facts.NodeProblem(.init(problem: cut, nodes: [text], durationMs: 9_000))]
+    report.nodeProblems[0].id = "d-0123456789abcdef"
+    report.nodeProblems[0].interval = report.span
     report.sync.update { ($0.from, $0.to) = (text, text) }
-    report.notEvaluable.update { ($0.node, $0.reason, $0.remedy) = (text, says, says) }
-    report.harmless.update { $0.says = says }
+    report.notEvaluable = [.init(.staleRead, on: text, .noAccessLog)]
+    report.harmless.update { $0.values = ["service": [hostile]] }
     report.unmatched.update { $0.shape = text }
-    report.inputProblems.update { ($0.source, $0.message) = (text, says) }
+    report.inputProblems = [.init(text, .error(Bilingual(hostile)))]
     report.late.update { ($0.node, $0.file) = (text, text) }
     report.skipped.update {
       $0.file = text
@@ -84,7 +99,7 @@ enum HostileTexts {
       $0.shape? = text
       $0.original? = text
     }
-    report.listCommand.contextPath = text
+    report.api.contextPath = text
     var records = report.evidence.all
     records.update { ($0.node, $0.file, $0.text) = (text, text, text) }
     report.evidence = Facts.Citations(records)
@@ -117,20 +132,20 @@ enum HostileTexts {
       candidate.subject = report.operations[i].subject
       report.operations[i].candidates = [candidate]
     }
+    // A rule that is unknown has no texts, so it gets a finding of its own.
+    var unknown = report.findings[0]
+    (unknown.id, unknown.rule) = ("f-5", hostile)
+    report.findings.append(unknown)
     for i in report.findings.indices {
-      report.findings[i].rule = hostile
       report.findings[i].references = [hostile]
       report.findings[i].measured = [.count: 1, .emptyMs: 2]
-      report.findings[i].alternatives = report.findings[i].alternatives.map {
-        SampleReports.cause($0.cause, $0.verdict, $0.because, [])
-      }
     }
     report.timelines = [SampleReports.timeline()]
     report.timelines[0].subject = subject(InputText(hostile))
     report.timelines[0].nodes.update { $0.node = InputText(hostile) }
     for i in report.sync.indices { report.sync[i].kind = hostile }
-    for i in report.notEvaluable.indices { report.notEvaluable[i].rule = hostile }
-    for i in report.harmless.indices { report.harmless[i].pattern = hostile }
+    report.harmless = [SampleReports.harmless(id: hostile)]
+    report.harmless[0].values = ["service": [hostile]]
     for i in report.unmatched.indices { report.unmatched[i].log = hostile }
     var records = report.evidence.all
     for i in records.indices {

@@ -1,7 +1,7 @@
-import Diagnosis
 import Detectors
 import Primitives
 
+@testable import Diagnosis
 @testable import Outputs
 
 extension Facts {
@@ -31,7 +31,7 @@ extension Facts {
             .stale, timeline.subject, on: history.node, from: from, to: to, isOver: period.to != nil
           )
           row.operations = operations.filter { $0.subject.isSame(as: timeline.subject) }.map(\.id)
-          return to - from > history.usualDelayMs ? row : nil
+          return to - from > Timeline.usualDelayMs ? row : nil
         }
       }
     }

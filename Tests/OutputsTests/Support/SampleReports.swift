@@ -1,7 +1,8 @@
+import JSON
 import Primitives
-import Analysis
-import Detectors
 
+@testable import Analysis
+@testable import Detectors
 @testable import Diagnosis
 @testable import Outputs
 
@@ -55,7 +56,7 @@ enum SampleReports {
     var gone = Facts.Timeline.VisibilityPeriod(from: start, to: start + 9_000, state: .gone)
     gone.evidence = ["e1"]
     var unknown = Facts.Timeline.VisibilityPeriod(from: nil, to: nil, state: .unknown)
-    unknown.reason = Bilingual(en: "no log", zh: "没有日志").message
+    unknown.reason = .noLog
     let shown = Facts.Timeline.VisibilityPeriod(from: nil, to: start, state: .shown)
     let again = Facts.Timeline.VisibilityPeriod(from: start + 9_000, to: nil, state: .shown)
     timeline.nodes = [
@@ -196,26 +197,10 @@ enum SampleReports {
       effect("node3", .notApplied, nil, nil, ["e3"]),
     ]
     operation.differential = [
-      cause(
-        .heartbeatAfterOffline, .ruledOut,
-        Bilingual(
-          en: "no beat of 10.0.3.5:8080 after the removal in three complete access logs",
-          zh: "三个节点完整的访问日志中，移除之后没有 10.0.3.5:8080 的心跳"
-        ).message, []),
-      cause(
-        .undoneByPeer, .proved,
-        Bilingual(
-          en: "node2 asked node3 for the client after a failed verify, and showed it again",
-          zh: "校验失败后 node2 向 node3 取回该客户端，并再次显示"
-        ).message, ["e5", "e6", "e7"]),
-      cause(
-        .sync, .proved,
-        Bilingual(en: "node1 could not send the removal to node3", zh: "node1 无法把移除发给 node3")
-          .message,
-        ["e3"]),
-      cause(
-        .staleRead, .notEvaluable,
-        Bilingual(en: "no console page was read", zh: "没有读取控制台页面").message, []),
+      cause(.heartbeatAfterOffline, .ruledOut, .noBeatAfter),
+      cause(.undoneByPeer, .proved, .peerInstalledCopy, ["e5", "e6", "e7"]),
+      cause(.sync, .proved, .neverOnNode, on: "node3", ["e3"]),
+      cause(.staleRead, .notEvaluable, .noReadBefore),
     ]
     operation.evidence = ["e1", "e2"]
     return operation
@@ -255,10 +240,12 @@ enum SampleReports {
   }
 
   static func cause(
-    _ name: CandidateCause.Name, _ verdict: Certainty, _ because: Message,
-    _ evidence: [String]
+    _ name: CandidateCause.Name, _ verdict: Certainty, _ because: Because,
+    on node: InputText? = nil, _ evidence: [String] = []
   ) -> Facts.Cause {
-    Facts.Cause(cause: name, verdict: verdict, because: because, evidence: evidence)
+    Facts.Cause(
+      cause: name, verdict: verdict, reason: .init(because: because, node: node, number: 12),
+      evidence: evidence)
   }
 
   static func undone() -> Facts.Finding {
@@ -274,34 +261,8 @@ enum SampleReports {
     finding.interval = Facts.Interval(from: start, to: start + 27_000)
     finding.healed = true
     finding.measured = [.backAfterMs: 9_449, .count: 2]
-    finding.title =
-      Bilingual(
-        en: "10.0.3.5:8080 of slow-4 came back on node2 after its removal",
-        zh: "slow-4 的 10.0.3.5:8080 移除后又在 node2 上出现"
-      ).message
-    finding.text =
-      Bilingual(
-        en:
-          "node3 never received the removal, took the client over and gave its older copy back to node2",
-        zh: "node3 没有收到移除，接管了该客户端，又把旧数据还给了 node2"
-      ).message
-    finding.advice = [
-      Bilingual(
-        en:
-          "Look at the link between node1 and node3: its delay was above the 3 s limit of cluster requests",
-        zh: "检查 node1 与 node3 之间的链路：延迟超过集群请求的 3 秒上限"
-      ).message,
-      Bilingual(
-        en: "Deregister again once nacos-cluster.log of node1 and node3 is quiet",
-        zh: "待 node1、node3 的 nacos-cluster.log 恢复平静后再注销一次"
-      ).message,
-    ]
-    finding.alternatives = [
-      cause(
-        .clockSkew, .ruledOut,
-        Bilingual(en: "clocks agree within 12 ms", zh: "时钟差在 12 毫秒以内").message,
-        [])
-    ]
+    finding.origin = .rule(.init(loggedSubject: finding.subject, request: .deregister))
+    finding.alternatives = [cause(.clockSkew, .ruledOut, .clocksBounded)]
     finding.evidence = ["e2", "e4", "e5", "e6", "e7"]
     finding.references = ["https://github.com/alibaba/nacos/issues/1"]
     return finding
@@ -317,10 +278,9 @@ enum SampleReports {
     finding.nodes.to = "node3"
     finding.interval = Facts.Interval(from: start + 1_008, to: start + 19_000)
     finding.healed = true
-    finding.title = Bilingual(en: "node1 could not sync to node3", zh: "node1 无法同步到 node3").message
-    finding.text = Bilingual(en: "6 sends failed", zh: "6 次发送失败").message
+    finding.measured = [.count: 6]
     finding.evidence = ["e3"]
-    return finding
+    return finding.observed()
   }
 
   static func harmlessBeat() -> Facts.Finding {
@@ -331,10 +291,9 @@ enum SampleReports {
     finding.verdict = .proved
     finding.subject = subject()
     finding.interval = Facts.Interval(from: start, to: start)
-    finding.title =
-      Bilingual(en: "beats went on after the offline: normal", zh: "下线后心跳仍在继续：正常").message
+    finding.variant = RuleVariant.normal.rawValue
     finding.evidence = ["e2"]
-    return finding
+    return finding.observed()
   }
 
   static func sync() -> [Facts.SyncStatistics] {
@@ -355,22 +314,14 @@ enum SampleReports {
   }
 
   static func notEvaluable() -> Facts.UnevaluatedRule {
-    var item = Facts.UnevaluatedRule()
-    item.rule = "stale-read"
-    item.node = "node2"
-    item.reason = Bilingual(en: "no access log", zh: "没有访问日志").message
-    item.remedy =
-      Bilingual(
-        en: "set server.tomcat.accesslog.enabled=true",
-        zh: "设置 server.tomcat.accesslog.enabled=true"
-      ).message
-    return item
+    Facts.UnevaluatedRule(.staleRead, on: "node2", .noAccessLog)
   }
 
-  static func harmless() -> Facts.PatternSummary {
-    Facts.PatternSummary(
-      pattern: "naming.empty-service-cleaned", count: 4,
-      says: Bilingual(en: "empty services are cleaned up", zh: "清理空服务").message)
+  static func harmless(id: String = "naming.empty-service-cleaned") -> Facts.PatternSummary {
+    var pattern = PatternDefinition()
+    pattern.id = id
+    pattern.meaning = Bilingual(en: "empty services are cleaned up", zh: "清理空服务")
+    return Facts.PatternSummary(pattern, count: 4)
   }
 
   static func unmatched() -> Facts.UnmatchedLineGroup {
@@ -383,10 +334,8 @@ enum SampleReports {
   }
 
   static func inputProblem() -> Facts.InputProblem {
-    var problem = Facts.InputProblem()
-    problem.source = "node2/x.gz"
-    problem.message = Bilingual(en: "ends in the middle of a block", zh: "在块中间结束").message
-    return problem
+    Facts.InputProblem(
+      "node2/x.gz", .error(Bilingual(en: "ends in the middle of a block", zh: "在块中间结束")))
   }
 }
 
@@ -394,7 +343,7 @@ extension JSONReport {
   /// The complete JSON report in one buffer.
   static func bytes(_ report: Facts, _ options: RenderOptions = .init()) -> [UInt8] {
     var bytes: [UInt8] = []
-    write(report, options) { piece in
+    write(Diagnosis(report), options) { piece in
       bytes += piece
       return true
     }

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Analysis
 @testable import Outputs
+@testable import Wording
 
 @Suite("Advice is safe to follow")
 struct AdviceTests {

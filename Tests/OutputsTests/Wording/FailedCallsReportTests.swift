@@ -1,9 +1,12 @@
 import Analysis
-import Detectors
+import JSON
 import Primitives
 import Testing
 
+@testable import Detectors
+@testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("Failed calls say where the time went, and the advice fits the cause")
 struct FailedCallsReportTests {
@@ -32,13 +35,13 @@ struct FailedCallsReportTests {
       id: "f-\(calls.consumer.unredacted)", rule: Rule.failedCalls.rawValue, severity: .warning,
       verdict: .proved, subject: Facts.Subject(service: calls.service),
       interval: Facts.Interval(from: first, to: last), healed: true)
-    FailedCallsWording(facts: facts, calls: calls, clock: NodeTimeFormatter(report())).apply(
-      to: &finding)
+    finding.setCalls(calls, facts, in: report())
     return finding
   }
 
   private func answer(_ report: Facts) -> String {
-    ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    ShortAnswerText.render(Diagnosis(report)).split(whereSeparator: \.isWhitespace).joined(
+      separator: " ")
   }
 
   @Test("the stages are described in order, and the longest gets the first advice")
@@ -116,7 +119,7 @@ struct FailedCallsReportTests {
     for part in ["360 calls from", "27 others", "10.4.0.0:9000", "10.4.0.1:9000", "cache.ttl"] {
       #expect(answer(many).ranges(of: part).count == 1, "\(part)")
     }
-    let compact = try JSONValue(reading: AnswerJSON.bytes(many, RenderOptions()))
+    let compact = try JSONValue(reading: AnswerJSON.bytes(Diagnosis(many), RenderOptions()))
     #expect(compact["failedCalls"]?.elements.count == 6)
     #expect(compact["more"]?["failedCalls"]?.integer == 24)
   }
@@ -143,7 +146,8 @@ struct FailedCallsReportTests {
     let push = Facts.Finding(
       id: "f-push", rule: Rule.pushFailed.rawValue, severity: .warning,
       interval: Facts.Interval(from: start, to: start + lastsMs), healed: true,
-      title: Message("node2 cannot push"), subscriber: subscriber)
+      subscriber: subscriber
+    ).observed(detail: subscriber)
     var report = report([finding([.consumerDisconnected: 50]), push])
     report.consumers = [
       Facts.Consumer(
@@ -161,21 +165,24 @@ struct FailedCallsReportTests {
     #expect(answer(report).ranges(of: "12 calls from shop").count == (isOver ? 1 : 2))
     #expect(answer(report).contains("node2, which lagged by 40 s"))
     #expect(report.tasks.count == (isOver ? 0 : 1))
-    #expect(MarkdownReport.render(report, .withAppendix).contains("## Failed calls"))
+    #expect(MarkdownReport.render(Diagnosis(report), .withAppendix).contains("## Failed calls"))
   }
 
   @Test("the JSON report is read back, and masks the address")
   func json() throws {
     let report = report([finding([.nodeBehind: 40]) { _, calls in calls.droppedAt = calls.last }])
     var bytes: [UInt8] = []
-    JSONReport.write(report) {
+    JSONReport.write(Diagnosis(report)) {
       bytes += $0
       return true
     }
-    #expect(try ReportDecoder.report(bytes).findings.map(\.calls) == [report.findings[0].calls])
+    #expect(
+      try ReportDecoder.report(bytes).facts.findings.map(\.calls) == [report.findings[0].calls])
     var masked = RenderOptions()
     masked.mask = AddressMask()
-    #expect(!String(decoding: AnswerJSON.bytes(report, masked), as: UTF8.self).contains("10.4.0.7"))
+    #expect(
+      !String(decoding: AnswerJSON.bytes(Diagnosis(report), masked), as: UTF8.self).contains(
+        "10.4.0.7"))
   }
 
   @Test("diff does not confuse two consumers of one service")

@@ -4,6 +4,7 @@ import Primitives
 import Testing
 
 @testable import Outputs
+@testable import Wording
 
 @Suite("The title of a failed request")
 struct FailedRequestWordingTests {
@@ -15,7 +16,8 @@ struct FailedRequestWordingTests {
     ])
   func namesAction(kind: Facts.Operation.Kind, action: String) {
     let title = FailedRequestWording.title(
-      of: kind, on: Message("pay"), node: Message("a"), status: 500, variant: .raftTimedOut)
+      of: kind, on: Message("pay"), node: Message("a"), status: 500,
+      variant: RuleVariant.raftTimedOut.rawValue)
     #expect(title?.text(in: .en).unredacted == "The request to \(action) failed on a (500)")
   }
 }

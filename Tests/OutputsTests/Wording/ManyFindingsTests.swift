@@ -31,9 +31,10 @@ struct ManyFindingsTests {
       finding.severity = .warning
       finding.subject = operation.subject
       finding.interval = Facts.Interval(from: record.at, to: record.at)
-      finding.title = Message("number \(number) came back")
+      finding.verdict = .proved
+      finding.nodes.affected = ["node2"]
       finding.evidence = [record.id]
-      report.findings.append(finding)
+      report.findings.append(finding.observed())
     }
     report.span = Facts.Interval(from: 0, to: Int64(count) * 3_600_000)
     return report
@@ -42,9 +43,12 @@ struct ManyFindingsTests {
   @Test(
     "similar findings are reported once, with their count, time range and a trace command")
   func folded() {
-    let text = MarkdownReport.render(Self.report(2_000), .withAppendix)
+    let text = MarkdownReport.render(Diagnosis(Self.report(2_000)), .withAppendix)
     #expect(text.utf8.count < 200_000)
-    #expect(text.contains("#### number 0 came back (and 1999 similar)\n"))
+    #expect(
+      text.contains(
+        "#### An older copy from another node brought 10.0.0.0:8080 (slow-4) back on node2 (and 1999 similar)\n"
+      ))
     #expect(
       text.contains(
         "Similar: 2000 in total, from 1970-01-01 08:00:00.000 to 1970-03-25 15:00:00.000.")
@@ -57,7 +61,7 @@ struct ManyFindingsTests {
 
   @Test("the short answer stays short and counts similar findings")
   func brief() {
-    let text = ShortAnswerText.render(Self.report(2_000))
+    let text = ShortAnswerText.render(Diagnosis(Self.report(2_000)))
     #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= 15)
     #expect(text.contains(/and\s1996\smore/))
   }
@@ -66,14 +70,14 @@ struct ManyFindingsTests {
   func pieces() {
     let report = Self.report(1_200)
     var pieces: [[UInt8]] = []
-    JSONReport.write(report) { piece in
+    JSONReport.write(Diagnosis(report)) { piece in
       pieces.append(piece)
       return true
     }
     #expect(pieces.count > 8)
     #expect(pieces.flatMap { $0 } == JSONReport.bytes(report))
     var taken = 0
-    JSONReport.write(report) { _ in
+    JSONReport.write(Diagnosis(report)) { _ in
       taken += 1
       return taken < 3
     }

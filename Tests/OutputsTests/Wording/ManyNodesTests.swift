@@ -1,9 +1,11 @@
-import Primitives
 import Analysis
 import Foundation
+import Primitives
 import Testing
 
+@testable import Diagnosis
 @testable import Outputs
+@testable import Wording
 
 @Suite("A problem of many nodes is reported once, with a count and some names")
 struct ManyNodesTests {
@@ -16,26 +18,16 @@ struct ManyNodesTests {
   }
 
   /// A 30-second gap in a node's logs that begins `after` seconds after the start.
-  private static func hole(_ node: Int, after: Int64 = 0) -> Facts.NodeProblem {
-    var one = Facts.NodeProblem()
-    one.id = "d-\(node)-\(after)"
-    one.kind = .logHole
-    one.nodes = ["node\(node)"]
+  private static func hole(_ node: Int, after: Int64 = 0, isOver: Bool = true) -> Facts.NodeProblem
+  {
     let from = SampleReports.start + after * 1_000
-    one.interval = Facts.Interval(from: from, to: from + 30_000)
-    one.isOver = true
-    one.title =
-      Bilingual(en: "node\(node) did not write all its logs", zh: "node\(node) 的日志没有写全").message
-    one.text = Bilingual(en: "node\(node) had no room.", zh: "node\(node) 磁盘已满。").message
-    one.advice = [
-      Bilingual(en: "Check the disk of node\(node).", zh: "请检查 node\(node) 的磁盘。").message
-    ]
-    one.wording = ("logHole", 0)
-    return one
+    return Facts.NodeProblem(
+      id: "d-\(node)-\(after)", kind: .logHole, nodes: ["node\(node)"],
+      interval: Facts.Interval(from: from, to: from + 30_000), isOver: isOver)
   }
 
   private static func lines(_ report: Facts) -> [String] {
-    ShortAnswerText.render(report).split(separator: "\n").map(String.init)
+    ShortAnswerText.render(Diagnosis(report)).split(separator: "\n").map(String.init)
   }
 
   @Test("simultaneous problems of many nodes form one entry")
@@ -56,8 +48,12 @@ struct ManyNodesTests {
     let parts = Self.lines(report).split(separator: "INCIDENTS")
     let lines = parts[0]
     #expect(parts.map { $0.count { $0.contains("did not write all its logs") } } == [1, 4])
-    #expect(lines.joined(separator: " ").contains("To avoid a repeat, check the disk of node1."))
-    #expect(lines.dropLast().last == "To avoid a repeat, check the disk of node4.")
+    #expect(
+      lines.joined(separator: " ").contains(
+        "To avoid a repeat, check the free space on the log disk of node1 (df -h)."))
+    #expect(
+      lines.dropLast().last
+        == "To avoid a repeat, check the free space on the log disk of node4 (df -h).")
   }
 
   @Test("a few incidents get an entry each, and many are counted")
@@ -86,8 +82,7 @@ struct ManyNodesTests {
     lack.nodes = ["node1"]
     lack.subject = SampleReports.subject()
     report.nodeProblems = (1...7).map { number in
-      var one = Self.hole(number)
-      one.isOver = false
+      var one = Self.hole(number, isOver: false)
       one.missingInstances = [lack]
       return one
     }
@@ -102,10 +97,12 @@ struct ManyNodesTests {
   func everyName() {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) }
-    let text = MarkdownReport.render(report, .withAppendix)
+    let text = MarkdownReport.render(Diagnosis(report), .withAppendix)
     #expect(text.contains("### 45 nodes did not write all their logs"))
     #expect(
-      text.contains("Example: node6 had no room. Check the free space on their log disks (df -h)."))
+      text.contains(
+        "Example: \(report.nodeProblems[0].text.en) Check the free space on their log disks (df -h)."
+      ))
     let all = (6...50).map { "node\($0)" }.joined(separator: ", ")
     #expect(text.contains("| 06:09:39.767 – 06:10:09.767 | \(all) |"))
   }
@@ -122,13 +119,13 @@ struct ManyNodesTests {
   func strips() throws {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
-    let sections = Wording(report, RenderOptions())
+    let sections = Wording(Diagnosis(report), RenderOptions())
     let picture = try #require(ChartBuilder(sections).chart(of: []))
     #expect(picture.nodes.map(\.title.plainText) == ["node6 +44", "node1"])
     #expect(picture.nodesLeftOut.isEmpty)
     report.nodeProblems = (1...50).map { Self.hole($0, after: Int64($0) * 11) }
     let many = try #require(
-      ChartBuilder(Wording(report, RenderOptions())).chart(of: []))
+      ChartBuilder(Wording(Diagnosis(report), RenderOptions())).chart(of: []))
     #expect(many.nodes.count == 12)
     let drawn = many.nodes.reduce(0) { $0 + 1 + $1.others }
     #expect(
@@ -164,7 +161,7 @@ struct ManyNodesTests {
         return row
       }
     }
-    let page = HTMLReport.render(report)
+    let page = HTMLReport.render(Diagnosis(report))
     #expect(page.utf8.count < 200_000)
     #expect(page.components(separatedBy: "</").count < 2_500)
     #expect(page.contains("node1, node2, node3 +46: "))

@@ -33,9 +33,10 @@ struct TimeFormatterTests {
     #expect(minutes("Asia/Shanghai") == nil && minutes("") == nil)
     #expect(
       TimeFormatter.dateAndTime(1_795_385_379_767, offsetMinutes: 480) == "2026-11-23 06:09:39.767")
-    #expect(
-      TimeFormatter.isSameDay(1_795_385_379_767, 1_795_385_379_767 + 7_200_000, offsetMinutes: 480))
-    #expect(!TimeFormatter.isSameDay(1_795_385_379_767, 1_795_385_379_767 + 7_200_000))
+    var facts = Facts()
+    #expect(!NodeClock(facts).isSameDay(1_795_385_379_767, 1_795_385_379_767 + 7_200_000))
+    facts.nodes = [SampleReports.node(1)]
+    #expect(NodeClock(facts).isSameDay(1_795_385_379_767, 1_795_385_379_767 + 7_200_000))
   }
 
   @Test(

@@ -105,7 +105,7 @@ struct WordingTests {
   func chinese() {
     var options = RenderOptions()
     options.language = .zh
-    let text = MarkdownReport.render(SampleReports.full(), options)
+    let text = MarkdownReport.render(Diagnosis(SampleReports.full()), options)
     for line in text.split(separator: "\n") where line.hasPrefix("#") {
       #expect(line.unicodeScalars.contains { $0.value > 0x3000 }, "\(line)")
     }

@@ -39,7 +39,7 @@ struct SavedListsTests {
     let lists = try report(["east.json": Self.listing, "west.json": Self.listing])
     for (report, unread) in [(lists, 0), (Facts(), 1)] {
       var bytes: [UInt8] = []
-      JSONReport.write(report) {
+      JSONReport.write(Diagnosis(report)) {
         bytes += $0
         return true
       }

@@ -4,6 +4,8 @@ import Outputs
 import Sweeps
 import Testing
 
+@testable import Diagnosis
+
 /// Writes modified copies of the logs of a three-node fixture in which one node was cut off.
 struct SavedLogs {
   static let fixture = Fixture("offline-one-node-behind")

@@ -25,7 +25,7 @@ struct CorruptInputTests {
       // Bytes that look like terminal artefacts are stripped before counting.
       expectAddsUp(report, copy, "seed \(seed)", within: 1_000)
       #expect(!JSONReport.bytes(report).isEmpty)
-      #expect(!MarkdownReport.render(report).isEmpty)
+      #expect(!MarkdownReport.render(Diagnosis(report)).isEmpty)
     }
   }
 

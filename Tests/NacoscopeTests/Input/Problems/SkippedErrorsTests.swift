@@ -36,7 +36,7 @@ struct SkippedErrorsTests {
       let report = Analysis().report([folder])
       #expect(report.skipped.first { $0.file.hasSuffix(file) }?.errorLines == 2)
       #expect(report.inputProblems.isEmpty && report.coverage.isBalanced)
-      let text = MarkdownReport.render(report)
+      let text = MarkdownReport.render(Diagnosis(report))
       #expect(text.contains("Nothing went wrong in the logs that could be read."))
       #expect(text.contains("Skipped 2 ERROR lines in "))
     }
@@ -79,7 +79,7 @@ struct SkippedErrorsTests {
       plan.sources = [SourceArgument(node: nil, path: folder.path)]
       var run = LiveRun(plan, Analysis.patterns)
       for now in [0, LiveRun.quietMs] { _ = run.poll(now: now) }
-      let text = MarkdownReport.render(run.report())
+      let text = MarkdownReport.render(Diagnosis(run.report()))
       #expect(text.contains("Skipped 2 ERROR lines in "), "\(text)")
     }
   }
@@ -92,7 +92,7 @@ struct SkippedErrorsTests {
       "node1/conf/logback.xml": "<root level=\"ERROR\"/>\n",
     ]
     try withHealthyCluster(adding: files) { folder in
-      let text = MarkdownReport.render(Analysis().report([folder]))
+      let text = MarkdownReport.render(Diagnosis(Analysis().report([folder])))
       #expect(text.contains("Nothing went wrong in these logs.") && !text.contains("ERROR line"))
     }
   }

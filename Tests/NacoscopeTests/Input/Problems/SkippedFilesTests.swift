@@ -50,7 +50,7 @@ struct SkippedFilesTests {
       #expect(report.inputProblems.isEmpty, "\(report.inputProblems)")
       #expect(report.findings.map(\.id) == fixture.report.findings.map(\.id))
       #expect(report.coverage.isBalanced)
-      let text = MarkdownReport.render(report)
+      let text = MarkdownReport.render(Diagnosis(report))
       for file in report.skipped { #expect(text.contains(file.file.unredacted), "\(file.file)") }
       #expect(text.contains("Booting Derby <n>"))
       #expect(text.contains("describe their format with `--layout FILE`"))
@@ -153,7 +153,7 @@ struct LateRecordsTests {
       #expect(row.file.hasSuffix(log.lastPathComponent))
       #expect(row.count > 0)
       #expect(row.latestMs > 0)
-      let text = MarkdownReport.render(report, .withAppendix)
+      let text = MarkdownReport.render(Diagnosis(report), .withAppendix)
       #expect(text.contains("## Late records"))
       #expect(text.contains(row.file.unredacted))
     }

@@ -94,11 +94,11 @@ struct UnusualInputTests {
     try SavedLogs.with { saved in
       let lines = (8000..<8060).map { Self.line.replacing("8080", with: "\($0)") }
       try saved.write(lines.joined(), to: "naming-server.log")
-      #expect(ShortAnswerText.render(saved.report).contains("No access log was read"))
+      #expect(ShortAnswerText.render(Diagnosis(saved.report)).contains("No access log was read"))
       let request =
         #"10.0.0.9 - - [23/Nov/2026:07:30:48 +0800] "GET /nacos/v1/ns/instance/list?serviceName=a HTTP/1.1" 200 9 1 curl -"#
       try saved.write(request + "\n", to: "access_log.2026-11-23.log")
-      let answer = ShortAnswerText.render(saved.report)
+      let answer = ShortAnswerText.render(Diagnosis(saved.report))
       #expect(answer.hasPrefix("✓") && !answer.contains("access log"))
     }
   }
