@@ -3,19 +3,16 @@ import Detectors
 import Primitives
 
 // Decides which node problems are one incident, and for how long after them trouble is to be expected.
-extension Facts {
-  /// How long after the start of a problem another can still be its first consequence, in ms.
-  static let onsetMs = OwnDuration.minutes(2)
-
+extension Facts.Scope {
   /// The node problems of each incident, in order of start time.
   ///
   /// Problems at the same time are one incident, unless each has a cause of its own.
   /// - Complexity: O(problems × simultaneous problems)
-  var causeGroups: [[NodeProblem]] {
-    var groups: [[NodeProblem]] = []
+  func causeGroups(of problems: [Facts.NodeProblem]) -> [[Facts.NodeProblem]] {
+    var groups: [[Facts.NodeProblem]] = []
     // The indices of the groups that have not settled, and the time until which each is active.
     var active: [(index: Int, until: Int64)] = []
-    for next in nodeProblems.sorted(on: \.start, by: <) {
+    for next in problems.sorted(on: \.start, by: <) {
       active.removeAll { $0.until < next.start }
       let related = active.filter { groups[$0.index].reversed().contains(where: next.continues) }
       let index = related.map(\.index).min() ?? groups.count
@@ -35,33 +32,38 @@ extension Facts {
   }
 
   /// The time until which the consequences of problems that are over, or their continuation, are to be expected.
-  func settlement(of problems: [NodeProblem]) -> Int64 {
-    let awaitsNext = Maintenance(problems, self)?.awaitsNextNode == true
-    return problems.map { problem in
-      problem.end + (awaitsNext ? NodeProblemFinder.rolloutPauseMs : recoveryMs(after: problem))
-    }.max() ?? .min
+  func settlement(of problems: [Facts.NodeProblem]) -> Int64 {
+    guard Maintenance(problems, self)?.awaitsNextNode == true else {
+      return problems.map(recovery).reduce(.min, max)
+    }
+    return problems.map { $0.end + NodeProblemFinder.rolloutPauseMs }.reduce(.min, max)
   }
 
-  /// The peers keep the clients of a node that has ended, which can bring instances back until they expire.
-  func recoveryMs(after problem: NodeProblem) -> Int64 {
-    problem.kind == .down && scope.keepsDeadCopies ? Tolerance.deadConnection : Tolerance.recovery
+  /// The time by which the cluster has recovered from a problem that is over.
+  func recovery(from problem: Facts.NodeProblem) -> Int64 {
+    // The peers keep the clients of a node that has ended, which can bring instances back until they expire.
+    if problem.kind == .down, keepsDeadCopies { return problem.end + Tolerance.deadConnection }
+    return problem.end + Tolerance.recovery
   }
 }
 
 extension Facts.NodeProblem {
+  /// How long after the start of a problem another can still be its first consequence, in ms.
+  private static let onsetMs = OwnDuration.minutes(2)
+
   /// Whether this problem is part of the incident of an earlier one that has not settled.
   fileprivate func continues(_ earlier: Self) -> Bool {
     let sharesNode = nodes.contains(where: earlier.nodes.contains)
+    let isAfterRecovery = earlier.hasEnded(before: start - Tolerance.recovery)
     // Maintenance of another node that has ended well is not the beginning of a failure.
-    let followsMaintenance = earlier.isPlanned && earlier.hasRecovered(before: start)
-    if followsMaintenance, !isOrderly, !isPlanned, !sharesNode { return false }
+    if earlier.isPlanned, isAfterRecovery, !isOrderly, !isPlanned, !sharesNode { return false }
     if repeats(earlier) { return true }
     let areBothShown = isShown && earlier.isShown
     switch (kind, earlier.kind) {
     // It does not end with the restart that set it off, and has its own repair.
     case (.oldMode, _), (_, .oldMode): return false
     case (.majorityLost, _), (_, .majorityLost):
-      return (sharesNode || !areBothShown) && !earlier.hasRecovered(before: start)
+      return !isAfterRecovery && (sharesNode || !areBothShown)
     default: break
     }
     // What begins in the middle of a long problem, or after the recovery from one, is another fault.
@@ -81,16 +83,14 @@ extension Facts.NodeProblem {
   }
 
   private func isSettingIn(at time: Int64) -> Bool {
-    time - start <= Facts.onsetMs && (!isOver || time <= end)
+    time - start <= Self.onsetMs && !hasEnded(before: time)
   }
 
   private func isEnding(at time: Int64) -> Bool {
     isOver && kind != .logHole && abs(time - end) <= Tolerance.recovery
   }
 
-  private func hasRecovered(before time: Int64) -> Bool {
-    isOver && time > end + Tolerance.recovery
-  }
+  private func hasEnded(before time: Int64) -> Bool { isOver && end < time }
 
   /// True if the cause is known well enough to tell it from another.
   private var isShown: Bool {

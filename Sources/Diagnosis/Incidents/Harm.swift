@@ -32,8 +32,8 @@ package final class Harm {
   /// In order of start time.
   private let entries: [Entry]
   /// The longest first.
-  private lazy var entriesByInstance = entries.grouped { $0.instance }.sorted(
-    on: { $0.longestMs }, by: >)
+  private lazy var entriesByInstance = entries.grouped { $0.instance }
+    .sorted(on: { $0.longestMs }, by: >)
   private lazy var stale = part(entries.filter { $0.kind == .stale })
   private lazy var missing = part(entries.filter { $0.kind == .missing })
 
@@ -45,12 +45,11 @@ package final class Harm {
     var services: [Facts.Subject: Int] = [:]
     func numbers(of instance: Facts.Subject) -> (number: Int, service: Int) {
       if let known = instances[instance] { return known }
-      let made = (
-        number: instances.count, service: services[instance.serviceOnly] ?? services.count
-      )
-      instances[instance] = made
-      services[instance.serviceOnly] = made.service
-      return made
+      let service = services[instance.serviceOnly] ?? services.count
+      let new = (number: instances.count, service: service)
+      instances[instance] = new
+      services[instance.serviceOnly] = service
+      return new
     }
     let entries = rows.indices.map { index in
       rows.borrowed.withElement(at: index) { row in
@@ -88,13 +87,12 @@ package final class Harm {
   /// True if the services may have had instances that no line names, whose wrong listings the logs cannot show.
   package var mayBeUndercounted: Bool { entries.contains { $0.unnamedCount != 0 } }
 
-  package var nodes: [InputText] {
-    Set(entries.lazy.map { $0.node }).sorted().map { nodeNames[$0] }
-  }
+  package var nodes: [InputText] { Set(entries.map { $0.node }).sorted().map { nodeNames[$0] } }
   /// The nodes that were wrong about every instance.
   package var commonNodes: [InputText] {
-    nodeNames.indices.filter { node in
-      !isEmpty && entriesByInstance.allSatisfy { $0.contains { $0.node == node } }
+    guard !isEmpty else { return [] }
+    return nodeNames.indices.filter { node in
+      entriesByInstance.allSatisfy { $0.contains { $0.node == node } }
     }.map { nodeNames[$0] }
   }
   /// True if the same nodes were wrong about each instance.
@@ -122,15 +120,14 @@ package final class Harm {
 
   /// The times in which a node listed no healthy instance of a service; each service counts as one instance.
   package private(set) lazy var emptiness: Harm = {
-    let parts = entries.filter { $0.hasEmptyPart }.compactMap { source[$0.row].whileEmpty }.map {
-      var part = $0
-      part.subject = part.subject.serviceOnly
-      part.operations = []
+    let parts = entries.filter { $0.hasEmptyPart }.compactMap { entry in
+      var part = source[entry.row].whileEmpty
+      part?.subject = source[entry.row].subject.serviceOnly
+      part?.operations = []
       return part
     }
-    let merged = parts.grouped(by: \.subject).flatMap { $0.grouped(by: \.node) }.flatMap(
-      \.mergingOverlaps)
-    return Harm(merged)
+    let byServiceAndNode = parts.grouped(by: \.subject).flatMap { $0.grouped(by: \.node) }
+    return Harm(byServiceAndNode.flatMap(\.mergingOverlaps))
   }()
 
   /// The services that were empty for longer than Nacos needs to repair a list.
@@ -142,17 +139,16 @@ package final class Harm {
   package var weightMs: Int64 { entriesByInstance.reduce(0) { $0 + $1.longestMs } }
 
   /// The worst first.
-  package private(set) lazy var byService: [Harm] = entries.grouped { $0.service }.map(part).sorted(
-    on: { ($0.isOver ? 0 : 1, $0.emptiedServices.count, $0.weightMs) }, by: >)
+  package private(set) lazy var byService: [Harm] = entries.grouped { $0.service }.map(part)
+    .sorted(on: { ($0.isOver ? 0 : 1, $0.emptiedServices.count, $0.weightMs) }, by: >)
 
   /// The worst first; among many instances, each counts only for the mechanism that lasted longest.
   package private(set) lazy var byMechanism: [Harm] = {
-    let main = entriesByInstance.flatMap { $0.split { $0.kind == $1.kind } }.flatMap { own in
-      own.split { $0.mechanism == $1.mechanism }.max { $0.longestMs < $1.longestMs } ?? []
+    let main = entriesByInstance.flatMap { $0.byKind }.compactMap { ofKind in
+      ofKind.byMechanism.max { $0.longestMs < $1.longestMs }
     }
-    return (isWidespread ? main : entries).split { $0.kind == $1.kind }
-      .flatMap { $0.split { $0.mechanism == $1.mechanism } }.map(part)
-      .sorted(on: { $0.weightMs }, by: >)
+    let counted = isWidespread ? main.flatMap { $0 } : entries
+    return counted.byKind.flatMap { $0.byMechanism }.map(part).sorted(on: { $0.weightMs }, by: >)
   }()
 
   /// The number of instances that the services had while they were wrong; nil unless the logs show it for each.
@@ -186,8 +182,11 @@ extension [Harm.Entry] {
 
   fileprivate var longestMs: Int64 { timesByNode.lazy.map { $0.milliseconds }.max() ?? 0 }
 
+  fileprivate var byKind: [Self] { split { $0.kind == $1.kind } }
+  fileprivate var byMechanism: [Self] { split { $0.mechanism == $1.mechanism } }
+
   /// Groups the entries by a property that has few values, in order of first appearance.
-  fileprivate func split(by isAlike: (Element, Element) -> Bool) -> [Self] {
+  private func split(by isAlike: (Element, Element) -> Bool) -> [Self] {
     reduce(into: []) { groups, entry in
       guard let index = groups.firstIndex(where: { isAlike($0[0], entry) }) else {
         return groups.append([entry])

@@ -25,16 +25,15 @@ package struct HostDeparture {
   package static func all(in timelines: [Facts.Timeline]) -> [HostDeparture] {
     timelines.grouped(by: \.subject.ip).flatMap { ofHost -> [HostDeparture] in
       guard ofHost.count > 1, let host = ofHost[0].subject.ip else { return [] }
-      return simultaneous(ofHost.flatMap(departures)).filter { $0.count > 1 }.map {
-        HostDeparture(host: host, instances: $0)
-      }
+      return simultaneous(ofHost.flatMap(departures)).filter { $0.count > 1 }
+        .map { HostDeparture(host: host, instances: $0) }
     }
   }
 
   /// The departures that are worth naming as a cause, each with the findings and issues that followed from it.
-  static func consequences(of all: [HostDeparture], in facts: Facts) -> [(
-    departure: HostDeparture, members: [IncidentLinks.Member]
-  )] {
+  static func consequences(
+    of all: [HostDeparture], in facts: Facts
+  ) -> [(departure: HostDeparture, members: [IncidentLinks.Member])] {
     guard !all.isEmpty else { return [] }
     let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
     let findings = facts.findings
@@ -48,28 +47,29 @@ package struct HostDeparture {
       findings[index].isEmptyService ? .init(at: findings[index].start) : findings[index].interval
     }
     return all.compactMap { departure in
-      let moment = Facts.Interval(from: departure.at, to: departure.instances.last?.leftAt)
       let services = departure.instances.map(\.subject.serviceOnly).distinct
-      let open = services.flatMap { issuesByService[$0] ?? [] }.filter {
-        moment.isNear(issues[$0].since, within: windowMs)
-      }
+      let open = services.compactMap { issuesByService[$0] }.joined()
+        .filter { departure.coincides(with: issues[$0].since) }
       guard !open.isEmpty || latest[departure.host] == departure.at else { return nil }
-      let related = byTime.values(at: departure.at, within: 2 * windowMs).filter { index in
-        let finding = findings[index]
-        let isOfService = services.contains(finding.subject.serviceOnly)
-        if finding.isEmptyService {
-          return isOfService && moment.isNear(finding.start, within: windowMs)
-        }
-        guard finding.interval.isNear(departure.at, within: windowMs) else { return false }
-        if finding.isHostLoss {
-          return finding.measured[.count] == Int64(departure.instances.count)
-        }
-        return isOfService && finding.subject.ip == departure.host
-      }
+      let related = byTime.values(at: departure.at, within: 2 * windowMs)
+        .filter { departure.explains(findings[$0], services: services) }
       // Failed calls alone have a better explanation of their own.
       if open.isEmpty, related.allSatisfy({ findings[$0].isAboutCalls }) { return nil }
       return (departure, open.map { .issue($0) } + related.map { .finding($0) })
     }
+  }
+
+  private func coincides(with time: Int64?) -> Bool {
+    Facts.Interval(from: at, to: instances.last?.leftAt).isNear(time, within: Self.windowMs)
+  }
+
+  /// Whether the finding followed from this departure, whose instances are of these services.
+  private func explains(_ finding: Facts.Finding, services: [Facts.Subject]) -> Bool {
+    let isOfService = services.contains(finding.subject.serviceOnly)
+    if finding.isEmptyService { return isOfService && coincides(with: finding.start) }
+    guard finding.interval.isNear(at, within: Self.windowMs) else { return false }
+    if finding.isHostLoss { return finding.measured[.count] == Int64(instances.count) }
+    return isOfService && finding.subject.ip == host
   }
 
   private static func departures(in timeline: Facts.Timeline) -> [Instance] {
@@ -86,13 +86,13 @@ package struct HostDeparture {
       var first = copies[0]
       first.returnedAt = copies.compactMap(\.returnedAt).min()
       let window = Facts.Interval(from: first.leftAt, to: first.leftAt + windowMs)
-      let wasRequested = timeline.removalPeriods.contains(where: window.overlaps)
+      if timeline.removalPeriods.contains(where: window.overlaps) { return nil }
       let stayed = timeline.nodes.lazy.flatMap(\.periods).contains { period in
         guard period.state == .shown else { return false }
         return window.begins(after: period.interval.lowerBound)
           && window.ends(before: period.interval.upperBound)
       }
-      return wasRequested || stayed ? nil : first
+      return stayed ? nil : first
     }
   }
 

@@ -19,16 +19,15 @@ extension Incident {
 
   /// The bug of Nacos behind the malfunction or, without one, behind the worst finding that has one.
   package var bug: KnownBug? {
-    (malfunction
-      ?? findings.borrowed.first {
-        $0.bug != nil && $0.severity >= .warning && nodeProblems.isEmpty
-      })?.bug
+    if let malfunction { return malfunction.bug }
+    guard nodeProblems.isEmpty else { return nil }
+    return findings.borrowed.first { $0.bug != nil && $0.severity >= .warning }?.bug
   }
 
   /// True if the advice of a task names the bug.
   package var hasTaskWithBug: Bool {
-    malfunction?.isOngoing == true
-      || tasks.contains { if case .finding(let one) = $0.source { one.bug != nil } else { false } }
+    for case .finding(let finding) in tasks.map(\.source) where finding.bug != nil { return true }
+    return malfunction?.isOngoing == true
   }
 
   /// True while a part of Nacos does not work, so that the harm keeps growing.
@@ -57,8 +56,9 @@ extension Incident {
     let missed = Set(
       unresolvedIssues.filter { $0.operation == nil }.map(\.subject.service)
         + findings.map(\.calls?.service))
-    return all.filter {
-      $0.nodes.operated == nil || $0.severity >= .warning || missed.contains($0.subject.service)
+    return all.filter { finding in
+      guard finding.nodes.operated != nil, finding.severity < .warning else { return true }
+      return missed.contains(finding.subject.service)
     }
   }
 
@@ -131,8 +131,4 @@ extension Incident {
     let lifetime = Facts.Interval(from: interval.from, to: isOver ? interval.to : nil)
     return lifetime.overlaps(Facts.Interval(from: from, to: to))
   }
-}
-
-extension [Facts.Finding] {
-  var withMostCalls: Element? { self.max { $0.calls?.count ?? 0 < $1.calls?.count ?? 0 } }
 }

@@ -20,7 +20,7 @@ package struct Incident {
   }
 
   package var kind: Kind
-  /// The index in `IncidentGrouping.incidents`; nil for a single occurrence.
+  /// The index in `Diagnosis.incidents`; nil for a single occurrence.
   package var rank: Int?
   /// Its position in time among the incidents of the unfiltered report, from 1; nil if that report lacks it.
   package var number: Int?
@@ -41,7 +41,7 @@ package struct Incident {
   package var wrongListings: [Facts.WrongListing] = []
   package internal(set) var harm = Harm()
   package internal(set) var drops = Drops()
-  /// In the order of `Facts.tasks`.
+  /// In the order of `Diagnosis.tasks`.
   package var tasks: [Diagnosis.Task] = []
   /// The affected instances and services, the main one first.
   package var subjects: [Facts.Subject] = []
@@ -77,7 +77,7 @@ package struct Incident {
     guard nodeProblems.count > 1 else { return nodeProblems.first }
     let isCritical = nodeProblems.borrowed.contains { $0.minSeverity == .critical }
     func weight(_ problem: Facts.NodeProblem) -> (Severity, Int64) {
-      (problem.minSeverity, problem.interval.end - problem.interval.start)
+      (problem.minSeverity, problem.interval.end - problem.start)
     }
     return nodeProblems.preferring { isCritical && $0.hasReason(among: findings) }
       .preferring { $0.minSeverity == .critical }
@@ -90,16 +90,7 @@ package struct Incident {
   /// - Complexity: O(findings)
   package var mainFinding: Facts.Finding? {
     switch kind {
-    case .operation:
-      let instance = operations.first?.subject
-      return findings.borrowed.first { finding in
-        let subject = finding.subject
-        guard finding.isAboutOperation, subject.service == instance?.service,
-          subject.ip == instance?.ip
-        else { return false }
-        if let port = subject.port, port != instance?.port { return false }
-        return finding.severity >= .warning || !finding.matches(.offlineInherited)
-      }
+    case .operation: return findings.borrowed.first(where: isAboutMainOperation)
     case .failedCalls:
       // Every outage ends with a stale cache, so any other cause says more.
       return callFindings.preferring { $0.isOngoing }
@@ -117,14 +108,21 @@ package struct Incident {
     }
   }
 
+  private func isAboutMainOperation(_ finding: Facts.Finding) -> Bool {
+    let instance = operations.first?.subject
+    guard finding.isAboutOperation, finding.subject.service == instance?.service,
+      finding.subject.ip == instance?.ip
+    else { return false }
+    if let port = finding.subject.port, port != instance?.port { return false }
+    return finding.severity >= .warning || !finding.matches(.offlineInherited)
+  }
+
   /// Of the most severe findings, which must come first, the first of the kind that most nodes show.
   private func widest(of findings: [Facts.Finding]) -> Facts.Finding? {
     guard let worst = findings.first, findings.count > 1 else { return findings.first }
-    let kinds = findings.prefix { $0.severity == worst.severity && $0.verdict == worst.verdict }
-      .grouped(by: \.kind)
-    return kinds.max {
-      Set($0.flatMap(\.nodes.affected)).count < Set($1.flatMap(\.nodes.affected)).count
-    }?[0]
+    func nodeCount(_ alike: [Facts.Finding]) -> Int { Set(alike.flatMap(\.nodes.affected)).count }
+    return findings.prefix { ($0.severity, $0.verdict) == (worst.severity, worst.verdict) }
+      .grouped(by: \.kind).max { nodeCount($0) < nodeCount($1) }?.first
   }
 }
 

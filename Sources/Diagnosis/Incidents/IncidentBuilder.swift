@@ -26,18 +26,18 @@ package struct IncidentBuilder {
   var occurrences: [Incident] {
     var links = IncidentLinks(facts)
     return links.sets().map { members in
-      var made = Incident(kind: .other)
+      var incident = Incident(kind: .other)
       for member in members {
         switch member {
-        case .problems(let index): made.nodeProblems = links.problemGroups[index]
-        case .departure(let index): made.departure = links.departures[index]
-        case .finding(let index): made.findings.append(facts.findings[index])
-        case .operation(let index): made.operations.append(facts.operations[index])
-        case .listing(let index): made.wrongListings.append(facts.wrongListings[index])
-        case .issue(let index): made.unresolvedIssues.append(facts.unresolvedIssues[index])
+        case .problems(let index): incident.nodeProblems = links.problemGroups[index]
+        case .departure(let index): incident.departure = links.departures[index]
+        case .finding(let index): incident.findings.append(facts.findings[index])
+        case .operation(let index): incident.operations.append(facts.operations[index])
+        case .listing(let index): incident.wrongListings.append(facts.wrongListings[index])
+        case .issue(let index): incident.unresolvedIssues.append(facts.unresolvedIssues[index])
         }
       }
-      return completed(made)
+      return completed(incident)
     }
   }
 
@@ -62,27 +62,34 @@ package struct IncidentBuilder {
 
   /// Decides everything about an incident that follows from its problems, departure, findings, operations and issues.
   package func completed(_ parts: Incident) -> Incident {
-    var made = parts
-    made.findings = made.findings.worstFirst
-    made.harm = Harm(made.wrongListings)
-    made.drops = Drops(made.findings)
-    made.operations = mainFirst(operationsOf: made)
-    made.kind = kind(of: made)
-    let subjects = [
-      made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
-      made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
-      made.findings.borrowed.map { $0.isAboutInstance ? $0.subject : Facts.Subject() },
-      made.operations.borrowed.map { $0.subject }, made.wrongListings.borrowed.map { $0.subject },
-    ]
+    var incident = parts
+    incident.findings = incident.findings.worstFirst
+    incident.harm = Harm(incident.wrongListings)
+    incident.drops = Drops(incident.findings)
+    incident.operations = mainFirst(operationsOf: incident)
+    incident.kind = kind(of: incident)
+    incident.subjects = subjects(of: incident)
+    incident.tasks = taskIndices(of: incident).map { tasks[$0] }
+    incident.isOver = incident.nodeProblems.allSatisfy(\.isOver) && incident.openTasks.isEmpty
+    incident.interval = interval(of: incident)
+    incident.severity = severity(of: incident)
+    incident.maintenance = Maintenance(incident.nodeProblems, scope)
+    return incident
+  }
+
+  /// The instances and services in the order of their importance; failed calls matter more than any operation.
+  private func subjects(of incident: Incident) -> [Facts.Subject] {
+    var all: [Facts.Subject] = []
+    if incident.kind != .failedCalls, let main = incident.operations.first {
+      all.append(main.subject)
+    }
+    if let departure = incident.departure { all += departure.instances.map(\.subject) }
+    all += incident.unresolvedIssues.map(\.subject)
+    incident.findings.borrowed.visit { if $0.isAboutInstance { all.append($0.subject) } }
+    all += incident.operations.borrowed.map { $0.subject }
+    all += incident.wrongListings.borrowed.map { $0.subject }
     var seen: Set<Facts.Subject> = []
-    made.subjects = subjects.joined().filter { $0.isNamed && seen.insert($0.instanceOnly).inserted }
-      .map(\.short)
-    made.tasks = taskIndices(of: made).map { tasks[$0] }
-    made.isOver = made.nodeProblems.allSatisfy(\.isOver) && made.openTasks.isEmpty
-    made.interval = interval(of: made)
-    made.severity = severity(of: made)
-    made.maintenance = Maintenance(made.nodeProblems, facts)
-    return made
+    return all.filter { $0.isNamed && seen.insert($0.instanceOnly).inserted }.map(\.short)
   }
 
   func taskIndices(of incident: Incident) -> [Int] {
@@ -93,7 +100,7 @@ package struct IncidentBuilder {
 
   /// The time until which further consequences are to be expected, so that the end is not announced before it.
   package func settlement(of incident: Incident) -> Int64 {
-    let settled = facts.settlement(of: incident.nodeProblems)
+    let settled = scope.settlement(of: incident.nodeProblems)
     let starts = incident.harmfulFindings.filter { !$0.isOutage }.map(\.start)
     guard let first = starts.min(), let last = starts.max(),
       last > (incident.nodeProblems.interval.to ?? first) + Self.unfoldingMs
@@ -108,7 +115,8 @@ package struct IncidentBuilder {
     let ofLags = incident.unresolvedIssues.filter(\.isLag).map(\.severity)
     let all = incident.nodeProblems.map(\.minSeverity) + ofTasks + ofLags
     let worst = all.reduce(incident.findingSeverity, max)
-    return worst == .critical && hasPassedWithoutHarm(incident) ? .warning : worst
+    guard worst == .critical, hasPassedWithoutHarm(incident) else { return worst }
+    return .warning
   }
 
   /// True for a fault of the cluster that is over, and after which Nacos repaired every list in its usual time.
@@ -122,8 +130,8 @@ package struct IncidentBuilder {
 
   /// True if the logs show the lists of several nodes, and of each that wrote any.
   private var showsAllLists: Bool {
-    let writers = scope.writers
-    return writers.count > 1 && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) }
+    scope.hasSeveralWriters
+      && scope.writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) }
   }
 
   /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.
@@ -142,7 +150,7 @@ package struct IncidentBuilder {
       grouping: incident.wrongListings.borrowed.filter { $0.isCertain && !$0.operations.isEmpty }
     ) { $0.operations[0] }
     func weight(_ operation: Facts.Operation) -> (Int, Int, Int, Int, Int64, Int) {
-      let lags = operation.effects.compactMap(\.lag)
+      let lags = operation.lags
       let isConfirmed = incident.harm.isEmpty || contradicted[operation.id] != nil
       let certain = isConfirmed ? lags.filter(\.isCertain) : []
       let wasCalled = !certain.isEmpty && operation.subject.service.map(called.contains) == true
@@ -168,13 +176,12 @@ package struct IncidentBuilder {
       || faults.contains(where: \.isAboutOperation)
     if hasFailed, !incident.operations.isEmpty { return .operation }
     if !incident.callFindings.isEmpty { return .failedCalls }
-    let isEmpty =
+    let hasEmptyService =
       incident.unresolvedIssues.contains { $0.kind == .empty }
       || incident.findings.borrowed.contains { $0.isEmptyService }
-    if isEmpty, faults.isEmpty { return .emptyService }
-    let isError =
-      incident.findings.first?.isLoggedError == true && faults.allSatisfy(\.isLoggedError)
-    return isError ? .loggedError : .other
+    if hasEmptyService, faults.isEmpty { return .emptyService }
+    guard incident.findings.first?.isLoggedError == true else { return .other }
+    return faults.allSatisfy(\.isLoggedError) ? .loggedError : .other
   }
 
   private func interval(of incident: Incident) -> Facts.Interval {
@@ -191,8 +198,8 @@ package struct IncidentBuilder {
     }.map(\.interval)
     if all.isEmpty { all = incident.findings.map(\.interval) }
     var interval = Facts.Interval(around: all)
-    if !incident.isOver, incident.kind != .loggedError {
-      interval.to = scope.shutdown ?? scope.span.to ?? interval.to
+    if !incident.isOver, incident.kind != .loggedError, let end = scope.shutdown ?? scope.span.to {
+      interval.to = end
     }
     return interval
   }

@@ -26,53 +26,44 @@ struct IncidentGrouping {
     occurrences = builder.occurrences
     var assigned: Set<Int> = []
     incidents = folded(occurrences.filter(isWorthReporting)).map { parts in
-      var made = builder.merged(parts)
-      made.occurrences = parts.count { $0.mainCalls != nil }
-      made.tasks = builder.taskIndices(of: made).filter { assigned.insert($0).inserted }
+      var incident = builder.merged(parts)
+      incident.occurrences = parts.count { $0.mainCalls != nil }
+      incident.tasks = builder.taskIndices(of: incident).filter { assigned.insert($0).inserted }
         .map { tasks[$0] }
-      return made
+      return incident
     }.sorted(on: rank, by: <)
     let byTime = Array(incidents.indices).sorted(
       on: { (incidents[$0].start ?? .max, incidents[$0].memberIDs.first ?? "") }, by: <)
     for (position, index) in byTime.enumerated() {
-      let number =
-        if let given = scope.incidentNumbers { given[incidents[index]] } else {
-          position + 1 as Int?
-        }
-      (incidents[index].rank, incidents[index].number) = (index, number)
+      incidents[index].rank = index
+      incidents[index].number =
+        if let given = scope.incidentNumbers { given[incidents[index]] } else { position + 1 }
     }
-    let caused = facts.nodeProblems.consequenceIDs.union(
-      facts.wrongListings.compactMap(\.finding))
+    let caused = facts.consequenceIDs.union(facts.wrongListings.compactMap(\.finding))
+    let risks = facts.findings.borrowed.filter { $0.severity >= .warning && $0.isStandingRisk }
     standingRisks = StandingRisks(
       tasks: tasks.indices.filter { !assigned.contains($0) }.map { tasks[$0] },
-      findings: facts.findings.borrowed.filter {
-        $0.severity >= .warning && $0.isStandingRisk && !caused.contains($0.id)
-      }.worstFirst)
+      findings: risks.filter { !caused.contains($0.id) }.worstFirst)
   }
 
   /// Groups the occurrences that are reported as one; what a filter has left of one incident stays together.
   private func folded(_ all: [Incident]) -> [[Incident]] {
     all.grouped { scope.incidentNumbers?[$0] }.flatMap { own in
       guard scope.incidentNumbers?[own[0]] == nil else { return [own] }
-      return own.indices.grouped { similarityKey(own[$0]) ?? "\($0)" }.flatMap {
-        recurrences(among: $0.map { own[$0] })
-      }
+      return own.enumerated().grouped { Similarity($1, index: $0) }
+        .flatMap { recurrences(among: $0.map(\.element)) }
     }
   }
 
   private func isWorthReporting(_ incident: Incident) -> Bool {
-    // The operator of a single server already knows about its orderly restarts.
-    let hasProblem = incident.nodeProblems.contains {
-      scope.writers.count > 1 || !$0.isUneventfulOutage
-    }
-    let hasLag = incident.operations.contains { operation in
-      operation.effects.compactMap(\.lag).contains {
-        !$0.isOver || !scope.knownIDs.contains($0.cause ?? "")
-      }
-    }
     let hasHurt = !incident.wrongListings.isEmpty || incident.departure != nil
-    return hasProblem || hasLag || hasHurt || !incident.tasks.isEmpty
-      || incident.findings.borrowed.contains { $0.severity >= .warning || $0.isHostLoss }
+    if hasHurt || !incident.tasks.isEmpty { return true }
+    if scope.hasSeveralWriters, !incident.nodeProblems.isEmpty { return true }
+    // The operator of a single server already knows about its orderly restarts.
+    if !incident.nodeProblems.allSatisfy(\.isUneventfulOutage) { return true }
+    let lags = incident.operations.flatMap(\.lags)
+    guard lags.allSatisfy(\.isOver), lags.allSatisfy(scope.hasAcknowledged) else { return true }
+    return incident.findings.borrowed.contains { $0.severity >= .warning || $0.isHostLoss }
   }
 
   /// Divides similar incidents into those that are reported as one.
@@ -90,27 +81,6 @@ struct IncidentGrouping {
     }
     // A mistake can be repeated for hours, but a node that falls behind again has another fault.
     return alike[0].isLag ? separate : [alike]
-  }
-
-  /// A key shared by incidents in which the same thing happened to other instances or nodes, or at other times.
-  private func similarityKey(_ incident: Incident) -> InputText? {
-    switch incident.kind {
-    case .hostLeft: return nil
-    case .nodeProblem:
-      guard let main = incident.mainProblem else { return nil }
-      let kind = [main.kind?.rawValue, main.cause?.rawValue, main.pod.map { "\($0.cause)" }]
-      let key: String = "problem \(kind) \(main.isOver) \(main.isOrderly) \(main.hasLeft)"
-      return InputText(key)
-    case .failedCalls:
-      let main = incident.mainFinding
-      return "calls \(main?.kind ?? "") \(main?.calls?.service ?? "")"
-    case .emptyService: return "empty \(incident.unresolvedIssues.first?.reason.rawValue ?? "")"
-    case .operation, .loggedError, .other:
-      let lagging = incident.operations.first?.effects.filter { $0.lag != nil }.map(\.node) ?? []
-      guard lagging.isEmpty else { return "lag \(lagging.joined(separator: " "))" }
-      let kind = incident.mainFinding?.kind ?? incident.unresolvedIssues.first?.reason.rawValue
-      return kind.map { InputText($0) }
-    }
   }
 
   /// The classes of incidents, the worst first.
@@ -145,13 +115,49 @@ struct IncidentGrouping {
     switch urgency {
     case .hurtsNow, .faultNow, .ranAtUntil, .hasHurt:
       return (
-        urgency, incident.isMalfunctioning ? 0 : incident.hurtsNow ? 1 : 2,
-        -incident.findings.callCount, -incident.emptiedCount, -incident.harm.weightMs,
-        urgency == .hasHurt ? -end : task
+        urgency, -incident.activity, -incident.findings.callCount, -incident.emptiedCount,
+        -incident.harm.weightMs, urgency == .hasHurt ? -end : task
       )
     case .task, .thingToCheck, .oldThingToCheck: return (urgency, 0, 0, 0, 0, task)
     case .recentFault, .other:
       return (urgency, -incident.reach, -incident.findingSeverity.rank, 0, 0, -end)
+    }
+  }
+}
+
+/// A key shared by incidents in which the same thing happened to other instances or nodes, or at other times.
+private enum Similarity: Hashable {
+  case unique(index: Int)
+  case problem(
+    NodeProblem.Kind?, NodeCause?, PodOutage.Cause?, isOver: Bool, isOrderly: Bool, hasLeft: Bool)
+  case failedCalls(kind: String?, service: InputText?)
+  case emptyService(UnresolvedIssue.Reason?)
+  case lag(nodes: [InputText])
+  case finding(kind: String)
+  case issue(UnresolvedIssue.Reason)
+
+  init(_ incident: Incident, index: Int) {
+    self = .unique(index: index)
+    let reason = incident.unresolvedIssues.first?.reason
+    switch incident.kind {
+    case .hostLeft: break
+    case .nodeProblem:
+      guard let main = incident.mainProblem else { break }
+      self = .problem(
+        main.kind, main.cause, main.pod?.cause, isOver: main.isOver, isOrderly: main.isOrderly,
+        hasLeft: main.hasLeft)
+    case .failedCalls:
+      let main = incident.mainFinding
+      self = .failedCalls(kind: main?.kind, service: main?.calls?.service)
+    case .emptyService: self = .emptyService(reason)
+    case .operation, .loggedError, .other:
+      if let operation = incident.operations.first, operation.hasLag {
+        self = .lag(nodes: operation.effects.filter { $0.lag != nil }.map(\.node))
+      } else if let main = incident.mainFinding {
+        self = .finding(kind: main.kind)
+      } else if let reason {
+        self = .issue(reason)
+      }
     }
   }
 }
@@ -170,6 +176,12 @@ extension Incident {
     case .other: findings.first?.isStandingRisk != true
     default: true
     }
+  }
+
+  /// How much it still hurts, from not at all to harm that keeps growing.
+  fileprivate var activity: Int {
+    if isMalfunctioning { return 2 }
+    return hurtsNow ? 1 : 0
   }
 
   /// How close it came to the lists, from an error outside Nacos to a change that a node missed.

@@ -7,7 +7,7 @@ import Primitives
 /// Trouble at the same time is one incident, unless two independent causes are shown or the subjects have nothing to do
 /// with each other. This is a union-find structure in which a set has at most one cause, so the strongest links come first.
 struct IncidentLinks {
-  /// An element of the assessment by its index; `problems` and `departure` index the arrays of this type.
+  /// An element of the facts by its index; `problems` and `departure` index the arrays of this type.
   enum Member: Hashable {
     case problems(Int)
     case departure(Int)
@@ -29,6 +29,8 @@ struct IncidentLinks {
   private let facts: Facts
   /// In order of start time.
   private let troubles: [Trouble]
+  /// The indices of the findings among the troubles.
+  private let troubleFindings: [Int]
   private var parents: [Member: Member] = [:]
   /// The kind of mistake that explains a set without any fault of the cluster, by its root.
   private var ownCauses: [Member: String] = [:]
@@ -40,7 +42,8 @@ struct IncidentLinks {
 
   init(_ facts: Facts) {
     self.facts = facts
-    problemGroups = facts.causeGroups
+    let scope = facts.scope
+    problemGroups = scope.causeGroups(of: facts.nodeProblems)
     let all = problemGroups.enumerated().flatMap { group, problems in
       problems.map { Blocker($0, $0.blockage, group) }
     }
@@ -50,9 +53,11 @@ struct IncidentLinks {
       }
       return Facts.Interval(window.lowerBound, window.upperBound)
     }
-    troubles = Trouble.all(in: facts)
+    troubles = Trouble.all(in: facts, scope: scope)
+    troubleFindings = troubles.compactMap(\.findingIndex)
     for blocker in all { causesByID[blocker.problem.id] = .problems(blocker.group) }
     for trouble in troubles { ownCauses[trouble.member] = trouble.ownCause }
+    linkConsequences()
     linkReferences()
     linkWrongListings()
     linkSleeps()
@@ -60,9 +65,7 @@ struct IncidentLinks {
     link(troubles, by: \.subjects)
     linkToNodeProblems()
     linkToMalfunctions()
-    var unexplained = troubles
-    unexplained.removeAll { root($0.member).isCause }
-    link(unexplained, by: \.circumstances)
+    link(troubles.filter { !root($0.member).isCause }, by: \.circumstances)
   }
 
   /// The sets of related members; an operation that went well and is related to nothing is left out.
@@ -82,32 +85,34 @@ struct IncidentLinks {
 
   // MARK: what the analysis has shown
 
-  /// Links what names its node problem or its operation, or cites one of their lines.
+  /// Links each node problem to the findings that it caused, and to those that explain it.
+  private mutating func linkConsequences() {
+    guard !problemGroups.isEmpty else { return }
+    let findings = facts.findings
+    let indices = facts.consequenceIndices
+    let byNodes = Dictionary(grouping: troubleFindings) { findings[$0].nodes.affected }
+    for (group, problems) in problemGroups.enumerated() {
+      for problem in problems {
+        var related = problem.findings.compactMap { indices[$0] }
+        if !problem.isOver, let onSameNodes = byNodes[problem.nodes] {
+          related += onSameNodes.filter { problem.isExplained(by: findings[$0]) }
+        }
+        for index in related { join(.finding(index), .problems(group), isShown: true) }
+      }
+    }
+  }
+
+  /// Links what names its node problem or its operation, or cites a line of an operation.
   private mutating func linkReferences() {
     let findings = facts.findings
     let operations = facts.operations
-    let candidates = troubles.compactMap(\.findingIndex)
-    if !problemGroups.isEmpty {
-      let indices = facts.consequenceIndices
-      let byNodes = Dictionary(grouping: candidates) { findings[$0].nodes.affected }
-      for (group, problems) in problemGroups.enumerated() {
-        for problem in problems {
-          let reasons = (problem.isOver ? [] : byNodes[problem.nodes] ?? []).filter {
-            problem.isExplained(by: findings[$0])
-          }
-          for index in problem.findings.compactMap({ indices[$0] }) + reasons {
-            join(.finding(index), .problems(group), isShown: true)
-          }
-        }
-      }
-    }
     let openIDs = Set(facts.unresolvedIssues.compactMap(\.operation))
-    let citedIDs = Set(candidates.flatMap { findings[$0].evidence })
+    let citedIDs = Set(troubleFindings.flatMap { findings[$0].evidence })
     var byID: [String?: Member] = [:]
     var byEvidence: [String: Int] = [:]
     for index in operations.indices.reversed() {
       if openIDs.contains(operations[index].id) { byID[operations[index].id] = .operation(index) }
-      if operations[index].kind == .register, operations[index].status ?? 0 < 400 { continue }
+      if operations[index].kind == .register, !operations[index].hasErrorStatus { continue }
       for id in operations[index].evidence where citedIDs.contains(id) { byEvidence[id] = index }
     }
     for case .operation(let index) in troubles.map(\.member) {
@@ -119,7 +124,7 @@ struct IncidentLinks {
       join(.issue(index), causesByID[issue.cause], isShown: true)
       join(.issue(index), byID[issue.operation], isShown: true)
     }
-    for index in candidates {
+    for index in troubleFindings {
       let cited = findings[index].evidence.compactMap { byEvidence[$0] }.filter {
         operations[$0].subject.service == findings[index].subject.service
       }
@@ -132,48 +137,39 @@ struct IncidentLinks {
     let rows = facts.wrongListings
     guard !rows.isEmpty else { return }
     var members: [String?: Member] = [:]
-    for index in troubles.compactMap(\.findingIndex) {
-      members[facts.findings[index].id] = .finding(index)
-    }
+    for index in troubleFindings { members[facts.findings[index].id] = .finding(index) }
     members.merge(causesByID) { _, cause in cause }
     let asked = Set(rows.borrowed.map { $0.operations }.joined())
     for index in facts.operations.borrowed.indices(where: { asked.contains($0.id) }) {
       members[facts.operations[index].id] = .operation(index)
     }
-    let issues = Dictionary(grouping: facts.unresolvedIssues.indices) {
-      facts.unresolvedIssues[$0].subject.instanceOnly
-    }
+    let issues = Dictionary(firstOf: zip(facts.unresolvedIssues.map(\.subject.instanceOnly), 0...))
     for (index, row) in rows.enumerated() {
       for id in [row.cause, row.finding] + row.operations {
         join(.listing(index), members[id], isShown: true)
       }
-      if !row.isOver {
-        let issue = issues[row.subject.instanceOnly]?.first
-        join(.listing(index), issue.map(Member.issue), isShown: true)
+      if !row.isOver, let issue = issues[row.subject.instanceOnly] {
+        join(.listing(index), .issue(issue), isShown: true)
       }
     }
   }
 
   /// Links the instances that were missing after a node woke to the finding about its sleep.
   private mutating func linkSleeps() {
-    let rows = facts.wrongListings
-    for index in troubles.compactMap(\.findingIndex)
-    where facts.findings[index].matches(.instanceExpired, .slept) {
+    for index in troubleFindings where facts.findings[index].matches(.instanceExpired, .slept) {
       let waking = facts.findings[index].interval
-      for row in rows.borrowed.indices(where: {
-        $0.kind == .missing && waking.isNear($0.from, within: Tolerance.oneExpiry)
-      }) {
-        join(.listing(row), .finding(index), isShown: true)
+      let missing = facts.wrongListings.borrowed.indices { row in
+        row.kind == .missing && waking.isNear(row.from, within: Tolerance.oneExpiry)
       }
+      for row in missing { join(.listing(row), .finding(index), isShown: true) }
     }
   }
 
   /// Makes the latest departure of each host, and earlier ones that left a service empty, the cause of what followed.
   private mutating func linkDepartures() {
     let all = HostDeparture.all(in: facts.timelines).filter { departure in
-      !blockers.values(at: departure.at, within: 0).contains {
-        $0.blockage.explains([.clients, .distro], at: Instant(departure.at))
-      }
+      !blockers.values(at: departure.at)
+        .contains { $0.blockage.explains([.clients, .distro], at: Instant(departure.at)) }
     }
     for (departure, members) in HostDeparture.consequences(of: all, in: facts)
     where !members.contains(where: { root($0).isCause }) {
@@ -185,38 +181,29 @@ struct IncidentLinks {
   // MARK: what happened at the same time
 
   private mutating func link(_ troubles: [Trouble], by relations: (Trouble) -> [Trouble.Relation]) {
-    var coincidences = Coincidences<Trouble.Key, Member>()
-    for trouble in troubles {
-      for relation in relations(trouble) {
-        coincidences.add(
-          trouble.member, relation.key, from: trouble.start, until: relation.until,
-          leads: relation.leads)
-      }
-    }
-    for (member, other) in coincidences.pairs { join(member, other) }
+    for (member, other) in troubles.coincidences(by: relations) { join(member, other) }
   }
 
-  /// Links each trouble to the latest node problem that blocks what it needs, or else to one that lasts when it begins.
   private mutating func linkToNodeProblems() {
     guard !problemGroups.isEmpty else { return }
     for trouble in troubles where !trouble.needs.isEmpty && !root(trouble.member).isCause {
-      let near = blockers.values(at: trouble.start, within: 0).filter {
-        !$0.problem.isMinor && !$0.blockage.isLongUnderWay(at: Instant(trouble.start))
-      }
-      func explains(_ blocker: Blocker, _ needs: [NodeChannel]) -> Bool {
-        // What goes on after the recovery has a cause of its own.
-        [trouble.start, trouble.lastLine ?? trouble.start].allSatisfy {
-          blocker.blockage.explains(needs, at: Instant($0))
-        }
-      }
-      var blocker = near.first { explains($0, trouble.needs) }
-      if blocker == nil, trouble.isSevere {
-        blocker = near.first {
-          explains($0, NodeChannel.immediate) && !$0.blockage.isFading(at: Instant(trouble.start))
-        }
-      }
-      join(trouble.member, blocker.map { .problems($0.group) })
+      if let blocker = blocker(of: trouble) { join(trouble.member, .problems(blocker.group)) }
     }
+  }
+
+  /// The latest node problem that blocks what the trouble needs, or else one that lasts when it begins.
+  private func blocker(of trouble: Trouble) -> Blocker? {
+    let start = Instant(trouble.start)
+    let near = blockers.values(at: trouble.start)
+      .filter { !$0.problem.isMinor && !$0.blockage.isLongUnderWay(at: start) }
+    func explains(_ blocker: Blocker, _ needs: [NodeChannel]) -> Bool {
+      // What goes on after the recovery has a cause of its own.
+      [trouble.start, trouble.lastLine ?? trouble.start]
+        .allSatisfy { blocker.blockage.explains(needs, at: Instant($0)) }
+    }
+    if let blocker = near.first(where: { explains($0, trouble.needs) }) { return blocker }
+    guard trouble.isSevere else { return nil }
+    return near.first { explains($0, NodeChannel.immediate) && !$0.blockage.isFading(at: start) }
   }
 
   /// Links what went wrong while changes did not work in the whole cluster.
@@ -250,10 +237,9 @@ struct IncidentLinks {
 
   private mutating func root(_ member: Member) -> Member {
     var member = member
-    while let parent = parents[member], parent != member {
-      let next = parents[parent] ?? parent
-      parents[member] = next
-      member = next
+    while let parent = parents[member], parent != member, let grandparent = parents[parent] {
+      parents[member] = grandparent
+      member = grandparent
     }
     return member
   }

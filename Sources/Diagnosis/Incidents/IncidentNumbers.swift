@@ -7,9 +7,11 @@ package struct IncidentNumbers: Sendable {
 
   init(_ incidents: [Incident]) {
     count = incidents.count
-    let numbered = incidents.flatMap { incident in incident.memberIDs.map { ($0, incident.number) }
+    let numbered = incidents.flatMap { incident -> [(String, Int)] in
+      guard let number = incident.number else { return [] }
+      return incident.memberIDs.map { ($0, number) }
     }
-    byMemberID = Dictionary(firstOf: numbered.compactMap { id, number in number.map { (id, $0) } })
+    byMemberID = Dictionary(firstOf: numbered)
   }
 
   /// The number of the incident that has this node problem, finding or operation.

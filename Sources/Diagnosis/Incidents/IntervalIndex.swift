@@ -1,7 +1,7 @@
 import Detectors
 import Primitives
 
-/// Finds the values of a report whose interval covers a time.
+/// Finds the values whose interval covers a time.
 struct IntervalIndex<Value> {
   private let all: [Value]
   private let periods: PeriodIndex
@@ -14,10 +14,8 @@ struct IntervalIndex<Value> {
   }
 
   /// The values whose interval, widened by `margin` ms, contains the time; the latest start first.
-  func values(at time: Int64?, within margin: Int64) -> [Value] {
-    guard let time else { return [] }
-    return periods.indices(
-      begunBy: Instant(time) + margin, lastingUntil: Instant(time) - margin, limit: .max
-    ).map { all[$0] }
+  func values(at time: Int64, within margin: Int64 = 0) -> [Value] {
+    periods.indices(begunBy: Instant(time) + margin, lastingUntil: Instant(time) - margin)
+      .map { all[$0] }
   }
 }

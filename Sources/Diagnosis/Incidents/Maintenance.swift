@@ -14,7 +14,7 @@ package struct Maintenance {
   package let safeFrom: Int64?
 
   /// Nil unless all problems are orderly stops of the same kind.
-  package init?(_ problems: [Facts.NodeProblem], _ facts: Facts) {
+  init?(_ problems: [Facts.NodeProblem], _ scope: Facts.Scope) {
     guard let first = problems.first,
       problems.allSatisfy({ $0.isOrderly && $0.hasLeft == first.hasLeft })
     else { return nil }
@@ -23,10 +23,10 @@ package struct Maintenance {
     doneCount = nodes.count - away.count
     memberCount = max(first.memberCount, nodes.count)
     isLeaving = first.hasLeft
-    isRollingRestart =
-      !first.hasLeft && nodes.count > 1
-      && zip(problems, problems.dropFirst()).allSatisfy { $0.isOver && $0.end <= $1.start }
-    safeFrom = away.isEmpty ? problems.map { $0.end + facts.recoveryMs(after: $0) }.max() : nil
+    let isOneByOne = zip(problems, problems.dropFirst())
+      .allSatisfy { $0.isOver && $0.end <= $1.start }
+    isRollingRestart = !isLeaving && nodes.count > 1 && isOneByOne
+    safeFrom = away.isEmpty ? problems.map(scope.recovery).max() : nil
   }
 
   package var isComplete: Bool { doneCount == memberCount }

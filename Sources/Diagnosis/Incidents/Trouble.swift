@@ -44,9 +44,9 @@ package struct Trouble {
 
   var findingIndex: Int? { if case .finding(let index) = member { index } else { nil } }
 
-  /// The troubles of an assessment in order of start time.
-  static func all(in facts: Facts) -> [Trouble] {
-    let surroundings = Surroundings(facts)
+  /// The troubles in order of start time.
+  static func all(in facts: Facts, scope: Facts.Scope) -> [Trouble] {
+    let surroundings = Surroundings(scope, consumers: facts.consumers)
     let findings = facts.findings.borrowed
     let operations = facts.operations.borrowed
     // A risk that has hurt an instance is an incident.
@@ -56,7 +56,7 @@ package struct Trouble {
     }.map { index in
       findings.withElement(at: index) { Trouble($0, at: index, surroundings) }
     }
-    all += operations.indices { $0.hasLag || $0.status ?? 0 >= 500 }.map { index in
+    all += operations.indices { $0.hasLag || $0.hasServerErrorStatus }.map { index in
       operations.withElement(at: index) { Trouble($0, at: index, surroundings) }
     }
     all += facts.unresolvedIssues.enumerated().map { Trouble($1, at: $0, surroundings) }
@@ -68,7 +68,7 @@ package struct Trouble {
     start = finding.latestStart
     let end = max(start, finding.interval.to ?? start)
     isSevere = finding.severity >= .warning || finding.disposition?.isTask == true
-    ownCause = finding.hasOwnCause ? finding.rule : nil
+    if finding.hasOwnCause { ownCause = finding.rule }
     if !finding.isAboutInstance { lastLine = end }
     let application = finding.nodes.affected.first(where: surroundings.applications.contains)
     if finding.dependsOnCluster, application == nil {
@@ -84,12 +84,10 @@ package struct Trouble {
         subjects.append(Relation(key: .service(service), until: until))
       }
     } else if let host = finding.subscriber {
-      subjects += surroundings.applications(at: host).map {
-        Relation(key: .application($0), until: until)
-      }
+      subjects += surroundings.applications(at: host)
+        .map { Relation(key: .application($0), until: until) }
     } else if let application, finding.isAboutNacos || !finding.isOngoing {
-      let until = min(end, start + Blockage.longestOnsetMs) + Self.gapMs
-      subjects.append(Relation(key: .application(application), until: until, leads: false))
+      subjects.append(Relation(key: .application(application), until: reach(of: end), leads: false))
     }
     if !finding.isAboutCalls {
       circumstances.append(Relation(key: .kind(finding.kind), until: start + Self.gapMs))
@@ -102,9 +100,7 @@ package struct Trouble {
     start = operation.began ?? 0
     standsAlone = operation.hasLag
     isSevere = operation.hasLag
-    // An acknowledged problem is not in the assessment, but is still the cause.
-    let causes = operation.effects.compactMap(\.lag?.cause)
-    guard !causes.contains(where: surroundings.knownIDs.contains) else { return }
+    guard !operation.lags.contains(where: surroundings.scope.hasAcknowledged) else { return }
     needs = surroundings.possible([.distro, .raft])
     if operation.hasLag { relateToCluster(until: start, leads: true) }
   }
@@ -134,25 +130,28 @@ package struct Trouble {
 
   private mutating func relateToCluster(until end: Int64, leads: Bool) {
     guard !needs.isEmpty else { return }
-    // A trouble that lasts long must not chain separate faults.
-    let until = min(end, start + Blockage.longestOnsetMs) + Self.gapMs
-    circumstances.append(Relation(key: .cluster, until: until, leads: leads))
+    circumstances.append(Relation(key: .cluster, until: reach(of: end), leads: leads))
   }
 
-  /// What the troubles of one assessment share.
+  /// The time until which a weak relation holds: a trouble that lasts long must not chain separate faults.
+  private func reach(of end: Int64) -> Int64 {
+    min(end, start + Blockage.longestOnsetMs) + Self.gapMs
+  }
+
+  /// What all troubles share.
   private struct Surroundings {
+    let scope: Facts.Scope
     let applications: Set<InputText>
-    let knownIDs: Set<String>
     private let keepsDeadCopies: Bool
     private let byHost: [InputText?: [InputText]]
 
-    init(_ facts: Facts) {
-      applications = Set(facts.scope.applications)
-      knownIDs = facts.scope.knownIDs
-      keepsDeadCopies = facts.scope.keepsDeadCopies
-      let hosts = Dictionary(firstOf: facts.consumers.map { ($0.name, $0.host) })
-      let names = (facts.scope.applications + facts.consumers.map(\.name)).distinct
-      byHost = Dictionary(grouping: names) { hosts[$0] ?? nil }
+    init(_ scope: Facts.Scope, consumers: [Facts.Consumer]) {
+      self.scope = scope
+      applications = Set(scope.applications)
+      keepsDeadCopies = scope.keepsDeadCopies
+      let hosts = Dictionary(firstOf: consumers.map { ($0.name, $0.host) }).compactMapValues(\.self)
+      let names = (scope.applications + consumers.map(\.name)).distinct
+      byHost = Dictionary(grouping: names) { hosts[$0] }
     }
 
     /// Those of the channels that this cluster has.

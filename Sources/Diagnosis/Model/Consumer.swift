@@ -15,16 +15,6 @@ extension Facts {
     package var disconnections: [Interval] = []
     /// The times of failed calls whose instance is unknown, by service name.
     package var callsWithoutInstance: [InputText: [Int64]] = [:]
-
-    package init(
-      name: InputText, host: InputText? = nil, node: InputText? = nil, serviceCount: Int = 0,
-      disconnections: [Interval] = [], callsWithoutInstance: [InputText: [Int64]] = [:]
-    ) {
-      (self.name, self.host, self.node) = (name, host, node)
-      (self.serviceCount, self.disconnections, self.callsWithoutInstance) = (
-        serviceCount, disconnections, callsWithoutInstance
-      )
-    }
   }
 
   /// How long before a client logs a lost connection, and after it reconnects, requests may time out, in ms.
@@ -56,9 +46,8 @@ extension Facts {
       return periods.contains { !$0.begins(after: from + margin) && !$0.ends(before: to - margin) }
     }
     let pushes = findings.filter { lies($0, within: $0.subscriber.flatMap { periods[$0] }) }
-    let pushPeriods = Dictionary(grouping: pushes, by: \.nodes.affected).mapValues {
-      $0.map(\.interval)
-    }
+    let pushPeriods = Dictionary(grouping: pushes, by: \.nodes.affected)
+      .mapValues { $0.map(\.interval) }
     let errors = findings.filter { error in
       if [error.variant, error.reason].contains(Self.pushTimeout) {
         return lies(error, within: pushPeriods[error.nodes.affected])
@@ -87,14 +76,6 @@ extension Facts.Timeline {
     package var failedCalls: [Int64] = []
     /// That of the slowest node.
     package var usualDelayMs = Facts.Timeline.usualDelayMs
-
-    package init(
-      name: InputText, periods: [VisibilityPeriod], nodeByPeriodStart: [Int64?: InputText] = [:],
-      failedCalls: [Int64] = [], usualDelayMs: Int64 = Facts.Timeline.usualDelayMs
-    ) {
-      (self.name, self.periods, self.nodeByPeriodStart) = (name, periods, nodeByPeriodStart)
-      (self.failedCalls, self.usualDelayMs) = (failedCalls, usualDelayMs)
-    }
   }
 
   /// A period in which a consumer listed an instance that it should have dropped.
@@ -105,7 +86,9 @@ extension Facts.Timeline {
     package var node: InputText?
 
     package init(from: Int64, to: Int64?, node: InputText? = nil) {
-      (self.from, self.to, self.node) = (from, to, node)
+      self.from = from
+      self.to = to
+      self.node = node
     }
   }
 
@@ -149,7 +132,7 @@ extension Facts.Timeline.ConsumerHistory {
         let from = max(period.interval.start, interval.start)
         let to = [period.to, interval.to].compactMap(\.self).min()
         if let end, from > end { return nil }
-        guard to ?? end ?? from > from + usualDelayMs else { return nil }
+        guard let last = to ?? end, last > from + usualDelayMs else { return nil }
         return .init(from: from, to: to, node: nodeByPeriodStart[period.from])
       }
     }

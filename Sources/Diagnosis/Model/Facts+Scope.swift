@@ -28,7 +28,7 @@ extension Facts {
     /// False if the list of findings was truncated.
     package let hasAllFindings: Bool
     /// The problems that the user has acknowledged, whose past consequences are no incident.
-    let knownIDs: Set<String>
+    private let knownIDs: Set<String>
     /// Set once a filter has removed something.
     let incidentNumbers: IncidentNumbers?
 
@@ -52,13 +52,19 @@ extension Facts {
     }
 
     /// Whether nodes copy each other's clients, as they do from 2.0 on.
-    var keepsDeadCopies: Bool { writers.count > 1 && !writers.contains(where: \.isV1) }
+    var keepsDeadCopies: Bool { hasSeveralWriters && !writers.contains(where: \.isV1) }
+    var hasSeveralWriters: Bool { writers.count > 1 }
+
+    /// An acknowledged problem is no longer in the facts, but is still the cause of its lags.
+    func hasAcknowledged(causeOf lag: PropagationLag) -> Bool {
+      lag.cause.map(knownIDs.contains) == true
+    }
   }
 
+  /// Computed on each access, so read it once before a loop.
   /// - Complexity: O(logs + acknowledged problems)
   package var scope: Scope { Scope(self) }
 
-  /// Ids of the findings caused by a node problem.
   package var consequenceIDs: Set<String> { nodeProblems.consequenceIDs }
 
   /// The index in `findings` of each finding that a node problem caused.

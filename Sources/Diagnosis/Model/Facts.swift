@@ -8,7 +8,7 @@ package import Primitives
 /// give equal values.
 package struct Facts: Sendable {
   package var tool = ToolInfo()
-  /// The cluster name given by the user, if any.
+  /// The cluster name given by the user.
   package var cluster: InputText?
   /// The context of `kubectl` through which the pods were read.
   package var context: InputText?
@@ -19,15 +19,14 @@ package struct Facts: Sendable {
   /// The number of members whose logs were not given.
   package var unreadMemberCount = 0
   package var operations: [Operation] = []
-  /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
-  /// them.
+  /// Counts of the routine operations, such as registrations, that `operations` omits because no finding cites them.
   package var uncited: [Operation.Kind: Int] = [:]
   package var findings: [Finding] = []
-  /// Whether the report covers node problems and unresolved issues; JSON reports of older releases do not.
+  /// False for a stored report of a release that had neither node problems nor unresolved issues.
   package var includesNodeProblems = true
   /// Problems of nodes and network links, ordered by start time.
   package var nodeProblems: [NodeProblem] = []
-  /// The time at which the whole cluster was shut down, in ms since the epoch; nil if it is still running.
+  /// The time at which the whole cluster was shut down; nil if it is still running.
   package var shutdown: Int64?
   /// True if the shutdown ended nodes that were still starting.
   package var gaveUpStarting = false
@@ -51,7 +50,7 @@ package struct Facts: Sendable {
   package var status: ClusterStatus?
   /// The numbers of instances, if metrics are written.
   package var instanceCounts: InstanceCounts?
-  /// The name that `about` narrowed the report to.
+  /// The name that `about` narrowed the facts to.
   package var askedName: InputText?
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
@@ -67,17 +66,16 @@ package struct Facts: Sendable {
   package private(set) var input = InputKind.nothing(.applications)
   /// True if dated application lines are followed by lines that have only a time of day.
   package var endsUndated: Bool {
-    input.logs == .applications && span.to.map(SyntheticTime.holds) == false
-      && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
+    guard input.logs == .applications, let end = span.to else { return false }
+    return !SyntheticTime.holds(end)
+      && nodes.flatMap(\.logs).compactMap(\.span.to).contains(where: SyntheticTime.isTimeOfDay)
   }
   package var unmatched: [UnmatchedLineGroup] = []
-  /// The pasted or saved HTTP responses.
   package var responses = Responses() { didSet { input = InputKind(self) } }
   /// Set if the members were asked.
   package var registry: RegistrySummary? { didSet { input = InputKind(self) } }
   package internal(set) var api = NodeAPI()
   package var inputProblems: [InputProblem] = []
-  /// Input byte counts by outcome (parsed, skipped and so on).
   package var coverage = ByteTotals()
   /// Files that were found but not read as logs, sorted by reason and name.
   package var skipped: [SkippedInput] = []
@@ -96,21 +94,20 @@ package struct Facts: Sendable {
   ///
   /// Users learn of the other clusters through `inputProblems`.
   package var clusters: [[InputText]] = []
-  /// The time range of logs skipped because they end long before the others begin, or nil.
+  /// The time range of logs skipped because they end long before the others begin.
   ///
   /// Times are the logged ones read as UTC, in ms.
   package var older: Interval?
   /// True if a live run has dropped what was over before `span`, so that only open problems are older.
   package var isRolling = false
-  /// Set if the report lacks the finished results of a live run, which were over before this time.
+  /// Set if the facts lack the finished results of a live run, which were over before this time.
   package var recentSince: Int64?
   /// Earlier nacoscope outputs that were found among the logs and skipped.
   ///
-  /// No other part of the report may depend on them, or a second run would give a different result.
+  /// No other fact may depend on them, or a second run would give a different result.
   package var ownOutputs: [InputText] = []
   /// Acknowledged problems, in the order of the `--known` file.
   package var known: [KnownIssue] = []
-  /// Command-line options that exclude something from the report.
   package var filters: [Filter] = []
   /// The time that `--since` and `--until` select, with the problems that reach beyond it.
   package var selectedSpan = Interval()
@@ -120,9 +117,7 @@ package struct Facts: Sendable {
   var showsAllTasks = false
   /// The numbers of the incidents before the first filter; nil without a filter.
   var unfilteredNumbers: IncidentNumbers?
-  /// The actual time range of the logs if no line lies between `--since` and `--until`.
-  ///
-  /// When this is set, the rest of the report is not meaningful.
+  /// Set if no line lies between `--since` and `--until`, in which case the other facts mean nothing.
   package var actualLogRange: LogTimeRange?
   /// The sources and result-changing options from the command line, for the "how to reproduce" section.
   package var arguments: [InputText] = []
@@ -183,7 +178,8 @@ package struct Facts: Sendable {
       let digits = offset.filter(\.isNumber)
       guard digits.utf8.count == 4, let number = Int(digits) else { return nil }
       let minutes = number / 100 * 60 + number % 100
-      return offset.hasPrefix("+") ? minutes : offset.hasPrefix("-") ? -minutes : nil
+      if offset.hasPrefix("-") { return -minutes }
+      return offset.hasPrefix("+") ? minutes : nil
     }
   }
 
@@ -230,7 +226,7 @@ package struct Facts: Sendable {
     package var log = ""
     package var shape: InputText = ""
     package var count = 0
-    /// True if `count` is exact, false if there may be more such lines than were counted.
+    /// False if there may be more such lines than were counted.
     package var isExact = true
     package var example: String?
   }
@@ -245,7 +241,7 @@ package struct Facts: Sendable {
     package var offset: Int64 = 0
     package var length: Int64 = 0
     package var sha256 = ""
-    /// The record's time on the reference clock, in ms since the epoch; nil if it has no timestamp.
+    /// The record's time on the reference clock; nil if it has no timestamp.
     package var at: Int64?
     /// The timestamp exactly as logged.
     package var written = ""

@@ -5,10 +5,12 @@ extension Facts {
   package struct Interval: Sendable, Equatable {
     package var from: Int64?
     package var to: Int64?
+
     package init(from: Int64? = nil, to: Int64? = nil) {
       self.from = from
       self.to = to
     }
+
     /// Creates the interval from the earliest known start to the latest known end.
     package init(around all: [Interval]) {
       self.init(from: all.compactMap(\.from).min(), to: all.compactMap(\.to).max())

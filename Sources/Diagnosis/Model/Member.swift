@@ -37,10 +37,8 @@ extension Facts {
 
   /// The node problems that continue and are a state of the members, which no list of instances need show.
   package var memberProblems: [NodeProblem] {
-    nodeProblems.filter {
-      !$0.isOver
-        && ($0.isFromAnswers || [.outsideRaft, .addressChanged, .misconfigured].contains($0.kind))
-    }
+    let states: [Analysis.NodeProblem.Kind?] = [.outsideRaft, .addressChanged, .misconfigured]
+    return nodeProblems.filter { !$0.isOver && ($0.isFromAnswers || states.contains($0.kind)) }
   }
 
   /// The longest recent stall of a member in ms; nil without logs that would show one.
@@ -71,8 +69,9 @@ extension Facts {
 extension Facts.Member {
   /// A row for each node that has a view or is in one; `name` gives the node name of an address.
   static func all(in members: ClusterMembers, name: (String) -> InputText) -> [Self] {
-    let (group, listed) = (members.mainGroup, members.listed)
-    let leader = members.leadersView(of: group)
+    let group = members.mainGroup
+    let listed = members.listed
+    let leadersTerm = members.leadersView(of: group)?.term
     return listed.union(members.views.map(\.address)).map { address in
       let view = members.views.first { $0.address == address }
       let own = view?.groups?[group]
@@ -89,22 +88,20 @@ extension Facts.Member {
         row.role = .failed
       } else if row.address != nil, members.groups(without: address).contains(group) {
         row.role = .outside
-      } else if let term = own?.term, term < leader?.term ?? term {
+      } else if let term = own?.term, let leadersTerm, term < leadersTerm {
         row.role = .behind
-      } else if let own = own?.leader {
-        row.role = own == address ? .leader : .follower
+      } else if let leader = own?.leader {
+        row.role = leader == address ? .leader : .follower
       } else if view?.groups?.isEmpty == true {
         row.role = .noLeader
       }
       return row
-    }.sorted(on: { ($0.node.byteCount, $0.node) }, by: <)
+    }.sorted(on: \.node, by: ListedTime.precedes)
   }
-}
 
-extension Facts.Member {
   /// True for the versions whose reply to a subscription includes offline instances.
   var repliesWithOfflineInstances: Bool {
     guard let version = version.flatMap({ ServerVersion($0.unredacted) }) else { return false }
-    return version >= ServerVersion(2, 0) && version < ServerVersion(2, 1, 1)
+    return (ServerVersion(2, 0)..<ServerVersion(2, 1, 1)).contains(version)
   }
 }

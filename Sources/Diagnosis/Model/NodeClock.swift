@@ -37,9 +37,7 @@ package struct NodeClock: Sendable, Hashable {
   /// True if both times fall on the same day, by the offset at the first.
   package func isSameDay(_ time: Int64, _ other: Int64) -> Bool {
     let ahead = Int64(offset(at: time)) * 60_000
-    guard RFC3339.years.contains(time + ahead), RFC3339.years.contains(other + ahead) else {
-      return false
-    }
+    guard [time + ahead, other + ahead].allSatisfy(RFC3339.years.contains) else { return false }
     return RFC3339.text(time + ahead).prefix(10) == RFC3339.text(other + ahead).prefix(10)
   }
 }

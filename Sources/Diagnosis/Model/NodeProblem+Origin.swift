@@ -38,10 +38,8 @@ extension Facts.NodeProblem {
 
     /// True for a closed port without any sign of recovery.
     package var isPortStillClosed: Bool {
-      guard problem.kind == .portClosed, problem.candidates.isEmpty, !isFromAnswers else {
-        return false
-      }
-      return !problem.isOver && !problem.isPartlyRecovered
+      guard !isFromAnswers, !problem.isOver, !problem.isPartlyRecovered else { return false }
+      return problem.kind == .portClosed && problem.candidates.isEmpty
     }
 
     /// True if a single line shows the problem, so that its duration is unknown.

@@ -55,10 +55,9 @@ extension Facts {
       package var to: InputText
       package var distro: LinkState
       package var raft: LinkState
-
     }
 
-    package var start: Int64 { interval.from ?? 0 }
+    package var start: Int64 { interval.start }
     /// The end so far, if the problem continues.
     package var end: Int64 { interval.to ?? start }
 
@@ -72,10 +71,11 @@ extension Facts {
 
     /// The channels that the problem blocked, and when.
     package var blockage: Blockage {
+      let definition = (cause ?? kind?.usualCause)?.definition ?? .unknown
       let began = interval.from.map(Instant.init) ?? .distantPast
+      let ended = interval.to.map(Instant.init) ?? began
       return Blockage(
-        (cause ?? kind?.usualCause)?.definition ?? .unknown, began: began,
-        ended: isOver ? interval.to.map(Instant.init) ?? began : nil, memberCount: memberCount)
+        definition, began: began, ended: isOver ? ended : nil, memberCount: memberCount)
     }
 
     /// True for a pause whose reason the logs do not show.
@@ -88,19 +88,23 @@ extension Facts {
 
     /// - Complexity: O(`findings`) only for a node that is still down or misconfigured
     func hasReason(among findings: [Finding]) -> Bool {
-      !isOver && (kind == .down || kind == .misconfigured)
-        && findings.borrowed.contains(where: isExplained)
+      guard !isOver, kind == .down || kind == .misconfigured else { return false }
+      return findings.borrowed.contains(where: isExplained)
     }
 
     /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
     package func isExplained(by finding: Finding) -> Bool {
-      if kind == .misconfigured, finding.matches(.clusterMisconfigured) {
-        return !isOver && finding.nodes.affected == nodes
+      guard !isOver else { return false }
+      switch (kind, pod?.cause) {
+      case (.misconfigured, _):
+        return finding.matches(.clusterMisconfigured) && finding.nodes.affected == nodes
+      case (.down, nil), (.down, .exited), (.down, .created):
+        guard finding.severity == .critical, finding.isLoggedError,
+          let lastLogged = finding.interval.to, let began = interval.from
+        else { return false }
+        return lastLogged >= began && finding.nodes.affected == nodes
+      default: return false
       }
-      guard pod == nil || pod?.cause == .exited || pod?.cause == .created else { return false }
-      return kind == .down && !isOver && finding.severity == .critical && finding.isLoggedError
-        && finding.nodes.affected == nodes
-        && finding.interval.to ?? .min >= interval.from ?? .max
     }
   }
 
@@ -108,7 +112,6 @@ extension Facts {
   package struct MissingInstance: Sendable {
     package var nodes: [InputText] = []
     package var subject = Subject()
-
   }
 }
 
@@ -170,9 +173,7 @@ extension [Facts.NodeProblem] {
   }
 
   /// The interval that covers all faults, without the recovery from them.
-  package var faultInterval: Facts.Interval {
-    Facts.Interval(around: map(\.faultInterval))
-  }
+  package var faultInterval: Facts.Interval { Facts.Interval(around: map(\.faultInterval)) }
 
   /// The interval that covers all problems, which must be sorted by start time.
   package var interval: Facts.Interval {

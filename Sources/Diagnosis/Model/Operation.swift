@@ -6,7 +6,6 @@ extension Facts {
   package struct NodeInterval: Sendable {
     package var node: InputText
     package var interval: Interval
-
   }
 
   package struct Operation: Sendable {
@@ -31,7 +30,6 @@ extension Facts {
     /// Up to eight guesses at what an unidentified `write` request did, best first.
     package var candidates: [OperationCandidate] = []
     package var evidence: [String] = []
-
   }
 
   package struct NodeEffect: Sendable {
@@ -44,7 +42,6 @@ extension Facts {
     package var reason: OperationEffect.Reason?
     package var evidence: [String] = []
     package var lag: PropagationLag?
-
   }
 
   /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
@@ -55,7 +52,6 @@ extension Facts {
     package internal(set) var isCertain: Bool
     /// Id of the node problem that caused the lag.
     package var cause: String?
-
   }
 
   package struct Cause: Sendable {
@@ -72,7 +68,6 @@ extension Facts {
     package internal(set) var verdict = Certainty.notEvaluable
     package var reason: Reason
     package var evidence: [String] = []
-
   }
 
   package struct OperationCandidate: Sendable {
@@ -80,7 +75,6 @@ extension Facts {
     package var subject = Subject()
     package internal(set) var verdict = Certainty.possible
     package var evidence: [String] = []
-
   }
 }
 
@@ -90,22 +84,27 @@ extension Facts.Operation {
     guard kind == .write, let best = candidates.first else { return (kind, subject, identified) }
     return (best.kind, best.subject, best.verdict)
   }
-}
 
-extension Facts.Operation {
+  /// True if the access log shows an error status for the request.
+  var hasErrorStatus: Bool { hasStatus(atLeast: 400) }
+  var hasServerErrorStatus: Bool { hasStatus(atLeast: 500) }
+
+  private func hasStatus(atLeast limit: Int) -> Bool { status.map { $0 >= limit } == true }
+
   /// True for a failed write request whose instance no log line names.
-  package var isUnnamedFailure: Bool { kind == .write && subject.ip == nil && status ?? 0 >= 400 }
+  package var isUnnamedFailure: Bool { kind == .write && subject.ip == nil && hasErrorStatus }
 
   /// True for an offline, including one that only its lag identifies.
   package var isOffline: Bool { kind == .offline || kind == .write && hasLag }
 
   /// True if a node kept listing the instance for longer than usual, or may have.
   package var hasLag: Bool { effects.contains { $0.lag != nil } }
+  var lags: [Facts.PropagationLag] { effects.compactMap(\.lag) }
 
   /// True for an offline, online, delete or deregister request that was not rejected.
   package var isAsked: Bool {
     switch kind {
-    case .offline, .online, .delete, .deregister: status ?? 200 < 400
+    case .offline, .online, .delete, .deregister: !hasErrorStatus
     default: false
     }
   }

@@ -11,16 +11,6 @@ extension Facts {
     package var ephemeral: Bool?
     package var client: InputText?
 
-    package init(
-      namespace: InputText? = nil, group: InputText? = nil, service: InputText? = nil,
-      cluster: InputText? = nil, ip: InputText? = nil, port: Int? = nil, ephemeral: Bool? = nil,
-      client: InputText? = nil
-    ) {
-      (self.namespace, self.group, self.service) = (namespace, group, service)
-      (self.cluster, self.ip, self.port) = (cluster, ip, port)
-      (self.ephemeral, self.client) = (ephemeral, client)
-    }
-
     /// `ip:port`, or only the IP if the port is unknown; nil if the IP is unknown.
     package var address: InputText? {
       guard let ip, let port else { return self.ip }
@@ -31,31 +21,29 @@ extension Facts {
 
 extension Facts.Subject {
   /// The subject without its client id if the IP address is known.
-  package var short: Facts.Subject {
+  package var short: Self {
     var copy = self
     if ip != nil { copy.client = nil }
     return copy
   }
 
   /// The subject reduced to its namespace, group and service.
-  package var serviceOnly: Facts.Subject {
-    Facts.Subject(namespace: namespace, group: group, service: service)
-  }
+  package var serviceOnly: Self { Self(namespace: namespace, group: group, service: service) }
 
   /// The subject reduced to its service and address, which every source of a subject agrees on.
-  package var instanceOnly: Facts.Subject {
-    Facts.Subject(namespace: namespace, group: group, service: service, ip: ip, port: port)
+  package var instanceOnly: Self {
+    Self(namespace: namespace, group: group, service: service, ip: ip, port: port)
   }
 
   /// True if both subjects denote the same instance; an unknown port matches any port.
-  package func isSame(as other: Facts.Subject) -> Bool {
+  package func isSame(as other: Self) -> Bool {
     ip == other.ip && isOfSameService(as: other) && mayBeEqual(port, other.port)
   }
 
   /// False for a subject that has at most a client id, by which no user knows it.
   package var isNamed: Bool { service != nil || ip != nil }
 
-  package func isOfSameService(as other: Self) -> Bool {
+  private func isOfSameService(as other: Self) -> Bool {
     (service, group, namespace) == (other.service, other.group, other.namespace)
   }
 
@@ -66,9 +54,7 @@ extension Facts.Subject {
 
   /// True if `text` is the subject's ip or ip:port; one whose port is not logged may have any.
   package func mayHave(address text: InputText) -> Bool {
-    var completed = self
-    completed.port = port ?? text.port
-    return ip == text || completed.address == text
+    ip == text || Self(ip: ip, port: port ?? text.port).address == text
   }
 
   /// The key that sorts by service and address; comparing lengths first puts 10.0.0.9 before 10.0.0.10.

@@ -26,18 +26,16 @@ extension Facts {
 
     /// A period in which an instance's visibility on a node did not change.
     package struct VisibilityPeriod: Sendable, Equatable {
-      /// The start in ms since the epoch, or nil if the period began before the logs.
+      /// Nil if the period began before the logs.
       package var from: Int64?
-      /// The end in ms since the epoch, or nil if the period continues when the logs end.
+      /// Nil if the period continues when the logs end.
       package var to: Int64?
       package var state: State
-      /// The explanation for an unknown state.
       package var reason: Doubt?
       /// Ids of the lines that prove the state; empty if it is only inferred.
       package var evidence: [String] = []
 
       package var wasDown: Bool { reason == .wasDown }
-
     }
 
     package struct NodeHistory: Sendable, Equatable {
@@ -56,18 +54,17 @@ extension Facts {
       /// Nil before the logs.
       package var at: Int64?
 
-      package init(_ stage: ProviderLife.Stage) {
-        (kind, at) = (stage.kind, stage.since == .distantPast ? nil : stage.since.milliseconds)
+      init(_ stage: ProviderLife.Stage) {
+        kind = stage.kind
+        if stage.since != .distantPast { at = stage.since.milliseconds }
       }
     }
 
     package var subject = Subject()
-    /// The instance's visibility over time, with one element per node.
     package var nodes: [NodeHistory] = []
     /// The consumers that listed or called the instance, the most affected first.
     package var consumers: [ConsumerHistory] = []
-    /// Periods in which the instance should not be listed because it was removed or offline; not part of the JSON
-    /// report.
+    /// Periods in which the instance should not be listed because it was removed or offline.
     package var removalPeriods: [Interval] = []
     /// The index of the trace filter that selected this instance, if any.
     package var trace: Int?
@@ -75,7 +72,6 @@ extension Facts {
     package var nodesNotShown: [InputText] = []
     /// What happened to the instance, if it was asked about.
     package var events: [Event] = []
-
   }
 }
 
@@ -91,18 +87,20 @@ extension Facts.Timeline.State {
   }
 
   /// The state's name in the JSON report, where both offline and gone are "hidden".
-  package var word: String { self == .offline || self == .gone ? "hidden" : rawValue }
+  package var word: String {
+    switch self {
+    case .offline, .gone: "hidden"
+    case .shown, .unknown: rawValue
+    }
+  }
 }
 
 extension [Facts.Timeline.VisibilityPeriod] {
   /// Merges adjacent periods that are alike, keeping the details of the first.
   package func joined(where areAlike: (Element, Element) -> Bool) -> [Element] {
-    reduce(into: []) { made, one in
-      if let last = made.last, areAlike(last, one) {
-        made[made.count - 1].to = one.to
-      } else {
-        made.append(one)
-      }
+    reduce(into: []) { merged, period in
+      guard let last = merged.last, areAlike(last, period) else { return merged.append(period) }
+      merged[merged.count - 1].to = period.to
     }
   }
 }

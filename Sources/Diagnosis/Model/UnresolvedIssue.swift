@@ -14,7 +14,6 @@ extension Facts {
     package var subject = Subject()
     /// The nodes that still list the instance, or that have no instance of the service.
     package var nodes: [InputText] = []
-    /// The time at which the issue began, in ms since the epoch.
     package var since: Int64?
     /// Id of the unresolved operation, if any.
     package var operation: String?
@@ -34,24 +33,26 @@ extension Facts {
 }
 
 extension Facts.UnresolvedIssue {
-  /// Tells the issue from the others of its report, like the id of a finding.
+  fileprivate static let idPrefix = "u-"
+
+  /// Distinguishes the issue from the others of its run, like the id of a finding.
   package var id: String { "\(String(describing: subject)) \(reason) \(operation ?? "")" }
 
   /// Only a notice if it depends on the operator's intent; a script must not take a possible lag for an all-clear.
-  package var severity: Severity { isCertain ? .critical : isLag ? .warning : .notice }
+  package var severity: Severity {
+    if isCertain { return .critical }
+    return isLag ? .warning : .notice
+  }
 
   /// The issue as an ongoing finding.
   package var asFinding: Facts.Finding {
     Facts.Finding(
-      id: operation ?? "", rule: kind.rawValue,
-      severity: severity, verdict: verdict,
+      id: operation ?? "", rule: kind.rawValue, severity: severity, verdict: verdict,
       subject: subject, nodes: Facts.NodeRoles(affected: nodes),
-      interval: Facts.Interval(from: since), healed: false, origin: .issue(self),
-      evidence: evidence)
+      interval: Facts.Interval(from: since), healed: false, origin: .issue(self), evidence: evidence
+    )
   }
-}
 
-extension Facts.UnresolvedIssue {
   /// What shows the issue.
   package indirect enum Observation: Sendable {
     case logs(Details)
@@ -108,10 +109,6 @@ extension Facts.UnresolvedIssue {
     guard case .logs(let details) = observation else { return false }
     return details.nodeCount > 1 && nodes.count == details.nodeCount
   }
-}
-
-extension Facts.UnresolvedIssue {
-  fileprivate static let idPrefix = "u-"
 
   /// The id under which the issue is tracked and stored.
   package var memberID: String {
@@ -125,7 +122,7 @@ extension Facts.UnresolvedIssue {
   package var asMember: Facts.Finding {
     var finding = asFinding
     finding.id = memberID
-    finding.verdict = isCertain ? finding.verdict : .possible
+    if !isCertain { finding.verdict = .possible }
     return finding
   }
 }

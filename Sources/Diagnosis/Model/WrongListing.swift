@@ -31,17 +31,19 @@ extension Facts {
     private var emptyRange: Range<Instant>?
 
     package init(
-      _ kind: Kind, _ subject: Subject, on node: InputText, from: Int64,
-      to: Int64, isOver: Bool = true
+      _ kind: Kind, _ subject: Subject, on node: InputText, from: Int64, to: Int64,
+      isOver: Bool = true
     ) {
-      (self.kind, self.subject, self.node) = (kind, subject, node)
-      (self.from, self.to, self.isOver) = (from, to, isOver)
+      self.kind = kind
+      self.subject = subject
+      self.node = node
+      self.from = from
+      self.to = to
+      self.isOver = isOver
     }
 
     /// Names a row of the analysis; one that goes on lasts until `now`.
-    package init(
-      _ row: Detectors.WrongListing, _ subject: Subject, on node: InputText, at now: Instant
-    ) {
+    init(_ row: Detectors.WrongListing, _ subject: Subject, on node: InputText, at now: Instant) {
       self.init(
         row.kind, subject, on: node, from: row.from.milliseconds, to: (row.to ?? now).milliseconds,
         isOver: row.to != nil)
@@ -78,7 +80,7 @@ extension Facts {
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   package var lastMoment: Int64? {
-    guard let end = scope.span.to, let shutdown = scope.shutdown else { return scope.span.to }
+    guard let end = span.to, let shutdown else { return span.to }
     return min(end, shutdown - Tolerance.clientsLeave)
   }
 }
@@ -101,9 +103,7 @@ package struct ListedTime {
 
 extension [Facts.WrongListing] {
   /// The rows of each instance, the longest first.
-  package var byInstance: [Self] {
-    grouped(by: \.instance).sorted(on: \.longestMs, by: >)
-  }
+  package var byInstance: [Self] { grouped(by: \.instance).sorted(on: \.longestMs, by: >) }
 
   /// For the rows of one instance, in the order of the nodes' names.
   package var byNode: [ListedTime] {

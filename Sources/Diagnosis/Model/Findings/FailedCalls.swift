@@ -11,7 +11,6 @@ extension Facts {
     package struct Stage: Sendable, Equatable {
       package var cause: Cause
       package var milliseconds: Int64
-
     }
 
     package var consumer: InputText = ""
@@ -40,10 +39,15 @@ extension Facts {
     package var stages: [Stage] = []
 
     package var causes: [Cause] { stages.map(\.cause) }
+    package func has(_ cause: Cause) -> Bool { stages.contains { $0.cause == cause } }
   }
 }
 
 extension [Facts.Finding] {
-  /// The number of failed calls in all findings.
-  package var callCount: Int { reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+  package var callCount: Int { reduce(0) { $0 + $1.failedCallCount } }
+  var withMostCalls: Element? { self.max { $0.failedCallCount < $1.failedCallCount } }
+}
+
+extension Facts.Finding {
+  fileprivate var failedCallCount: Int { calls?.count ?? 0 }
 }

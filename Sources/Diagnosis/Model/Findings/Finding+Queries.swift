@@ -5,7 +5,8 @@ import Primitives
 extension Facts.Finding {
   /// True if the finding is of that rule and, if one is given, that variant.
   package func matches(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
-    self.rule == rule.rawValue && (variant == nil || self.variant == variant?.rawValue)
+    guard let variant else { return self.rule == rule.rawValue }
+    return self.rule == rule.rawValue && self.variant == variant.rawValue
   }
 
   package func matches(anyOf rules: Rule...) -> Bool { rules.contains { $0.rawValue == rule } }
@@ -112,8 +113,4 @@ extension Facts.Finding {
 
 extension [Facts.Finding] {
   package var worstFirst: Self { sorted(on: { $0.weight }, by: <) }
-}
-
-extension Facts.FailedCalls {
-  package func has(_ cause: FailedCalls.Cause) -> Bool { stages.contains { $0.cause == cause } }
 }

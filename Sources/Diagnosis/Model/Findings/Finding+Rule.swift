@@ -26,7 +26,7 @@ extension Facts.Finding {
   /// True for a permanent limitation of the Nacos version, as opposed to the result of a request.
   package var isStanding: Bool { descriptor?.isStanding ?? false }
 
-  /// True if the problem is still ongoing when the logs end.
+  /// True if the problem goes on when the logs end.
   package var isOngoing: Bool {
     if let healed { return !healed }
     return switch descriptor?.topic {
@@ -63,7 +63,8 @@ extension Facts.Finding {
     disposition =
       switch (healed, verdict) {
       case (true, _): .resolved
-      case (_, .proved): severity >= .warning ? .toDo : .harmless
+      case (_, .proved) where severity >= .warning: .toDo
+      case (_, .proved): .harmless
       default: .toCheck
       }
   }
@@ -74,16 +75,12 @@ extension Facts.Finding {
   /// True for a logged error that is to do or to check, and for any other finding that is ongoing.
   package var mayBeTask: Bool { disposition?.isTask ?? isOngoing }
 
-  /// True if the finding reports an error line from a log.
   package var isLoggedError: Bool { matches(.loggedError) }
-
-  /// True if the finding reports consumers that ignored an empty list.
   package var isIgnoredList: Bool { matches(.emptyListIgnored) }
+  package var isEmptyService: Bool { matches(.serviceEmpty) }
 
   /// True if a line states the finding outright, so that it needs no history of the cluster.
-  package var isStatedByLog: Bool { isLoggedError || isIgnoredList }
-  /// True if the finding reports a service that lost all its instances.
-  package var isEmptyService: Bool { matches(.serviceEmpty) }
+  package var isStatedByLog: Bool { matches(anyOf: .loggedError, .emptyListIgnored) }
 
   private var repetitions: Int64 { measured[.count] ?? 1 }
 

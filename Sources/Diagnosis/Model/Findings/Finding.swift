@@ -19,7 +19,6 @@ extension Facts {
     package var nodes = NodeRoles()
     package var interval = Interval()
     package var healed: Bool?
-    /// Measurements by name; outputs sort them by name.
     package var measured: [Measure: Int64] = [:]
     package internal(set) var origin = Origin.none
     package var alternatives: [Cause] = []
@@ -37,15 +36,15 @@ extension Facts {
     package var lost: InputText?
     /// The IP that a `push-failed` finding could not reach.
     package var subscriber: InputText?
-    /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
+    /// The details of a `failed-calls` finding.
     @Boxed package var calls: FailedCalls?
-    /// The request that the advice asks for; the JSON report has it under `tasks`.
+    /// The request that the advice asks for.
     @Boxed package var request: OfflineRequest?
     /// The start of the last occurrence of a recurring error.
     package var recurredAt: Int64?
     /// True if answers of the members show it, so that it can end without a log line.
     package var restsOnAnswers = false
-    /// Set if a known bug of Nacos explains it; the JSON report has that in the advice.
+    /// Set if a known bug of Nacos explains it.
     @Boxed package var bug: KnownBug?
 
     /// The instances of a finding about many.
@@ -73,7 +72,6 @@ extension Facts {
     package var subject: Subject
     /// Without an end if it is not over.
     package var period: Interval
-
   }
 
   package struct NodeRoles: Sendable {
@@ -83,7 +81,6 @@ extension Facts {
     package var from: InputText?
     package var to: InputText?
     package var affected: [InputText] = []
-
   }
 }
 
@@ -91,12 +88,22 @@ extension Facts.Finding {
   /// A finding that no rule has made, by which a live run tracks or sends something else.
   package static func marker(
     id: String = "", rule: String = "", severity: Severity = .info,
-    subject: Facts.Subject = .init(),
-    nodes: [InputText] = [], interval: Facts.Interval = .init(), healed: Bool? = nil
+    subject: Facts.Subject = .init(), nodes: [InputText] = [], interval: Facts.Interval = .init(),
+    healed: Bool? = nil
   ) -> Self {
     Self(
       id: id, rule: rule, severity: severity, subject: subject,
       nodes: .init(affected: nodes), interval: interval, healed: healed)
+  }
+
+  /// Describes a lost connection to a followed node as a finding, which every kind of alert receiver understands.
+  package static func lostConnection(
+    to node: InputText, during interval: Facts.Interval, isOver: Bool
+  ) -> Self {
+    let rule = "not-connected"
+    return Self(
+      id: "\(rule)-\(node.unredacted)-\(interval.start)", rule: rule, severity: .warning,
+      verdict: .proved, nodes: .init(affected: [node]), interval: interval, healed: isOver)
   }
 
   /// The same trouble under the id and with the severity of the incident that it leads.

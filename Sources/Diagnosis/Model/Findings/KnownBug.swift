@@ -2,7 +2,7 @@ package import Analysis
 package import Detectors
 
 /// A bug of Nacos whose mechanism the logs show.
-package struct KnownBug: Sendable, Equatable {
+package struct KnownBug: Sendable, Hashable {
   package let bug: NacosBug
   /// The release that has it; without one, the bug is only possible.
   package let version: ServerVersion?
@@ -28,9 +28,7 @@ package struct KnownBug: Sendable, Equatable {
     guard let mechanism = shown.first(where: Self.mechanisms.contains) else { return nil }
     self.init(behind: mechanism, on: version())
   }
-}
 
-extension KnownBug: Hashable {
   package func hash(into hasher: inout Hasher) { hasher.combine(bug.issue) }
 }
 

@@ -25,7 +25,9 @@ extension Facts {
       _ texts: some EvidenceLoader
     ) {
       earlierCount = count
-      (self.rows, self.nodeNames, self.texts) = (rows, nodeNames, texts)
+      self.rows = rows
+      self.nodeNames = nodeNames
+      self.texts = texts
     }
 
     package var count: Int { rows.count + loadedRecords.count }
@@ -36,8 +38,8 @@ extension Facts {
     }
 
     private func recordIndex(_ id: String) -> Int? {
-      let number = Evidence.number(id) - earlierCount
-      return rows.indices.contains(number - 1) ? number - 1 : indexByID[id]
+      let index = Evidence.number(id) - earlierCount - 1
+      return rows.indices.contains(index) ? index : indexByID[id]
     }
 
     /// The record with this id, possibly without its text, or nil if the report does not cite it.
@@ -50,17 +52,18 @@ extension Facts {
       return earlierCount == 0 ? records : records.sorted(on: { Evidence.number($0.id) }, by: <)
     }
 
-    /// All records with their texts.
+    /// Loads all records with their text.
     package var all: [Evidence] { read(indices: Array(0..<count)) }
 
-    private func record(_ place: Int) -> Evidence {
-      guard place < rows.count else { return loadedRecords[place - rows.count] }
-      let (ref, node) = (rows[place].ref, Int(rows[place].node.rawValue))
+    private func record(_ index: Int) -> Evidence {
+      guard index < rows.count, let texts else { return loadedRecords[index - rows.count] }
+      let row = rows[index]
+      let node = Int(row.node.rawValue)
       return Evidence(
-        id: Evidence.id(earlierCount + place + 1),
-        node: node < nodeNames.count ? nodeNames[node] : "",
-        file: InputText(texts?.file(ref) ?? ""), line: texts?.line(ref) ?? 0, offset: ref.offset,
-        length: Int64(ref.length), at: rows[place].at?.milliseconds)
+        id: Evidence.id(earlierCount + index + 1),
+        node: node < nodeNames.count ? nodeNames[node] : "", file: InputText(texts.file(row.ref)),
+        line: texts.line(row.ref), offset: row.ref.offset, length: Int64(row.ref.length),
+        at: row.at?.milliseconds)
     }
 
     /// Bytes of raw records read per batch.
@@ -71,10 +74,8 @@ extension Facts {
     package func read(indices places: [Int]) -> [Evidence] {
       var records = places.map(record)
       let refs = places.prefix { $0 < rows.count }.map { rows[$0].ref }
-      var order = refs.indices.sorted {
-        let (a, b) = (refs[$0], refs[$1])
-        return (a.source.rawValue, a.file, a.offset) < (b.source.rawValue, b.file, b.offset)
-      }[...]
+      let positions = refs.map { ($0.source.rawValue, $0.file, $0.offset) }
+      var order = refs.indices.sorted { positions[$0] < positions[$1] }[...]
       while !order.isEmpty, let texts {
         var remainingBytes = Citations.batchBytes
         let part = order.prefix { place in
@@ -86,9 +87,8 @@ extension Facts {
           guard let text else { continue }
           records[place].sha256 = SHA256.hexadecimal(text.span)
           let excerpt = RecordExcerpt.text(text.span).text
-          (records[place].text, records[place].written) = (
-            InputText(excerpt), Evidence.timestamp(excerpt)
-          )
+          records[place].text = InputText(excerpt)
+          records[place].written = Evidence.timestamp(excerpt)
         }
       }
       return records
@@ -114,7 +114,8 @@ extension Facts.Evidence {
 
   /// The number in an evidence id such as `e12`, or 0 for any other text.
   package static func number(_ id: String) -> Int {
-    id.first == "e" ? Int(UInt32(id.dropFirst()) ?? 0) : 0
+    guard id.first == "e", let number = UInt32(id.dropFirst()) else { return 0 }
+    return Int(number)
   }
 
   /// Extracts a record's timestamp exactly as logged, or "" if it has none.
@@ -125,15 +126,14 @@ extension Facts.Evidence {
     let start = text.utf8.prefix(23)
     let isDated = isNumber(start.first) && start.dropFirst(4).first == UInt8(ascii: "-")
     if isDated, start.count == 23, !start.contains(0x0A) { return String(start) ?? "" }
-    let bytes = text.utf8
-    guard let open = bytes.firstIndex(where: { $0 == 0x0A || $0 == UInt8(ascii: "[") }),
-      let close = bytes[open...].firstIndex(where: { $0 == 0x0A || $0 == UInt8(ascii: "]") }),
-      bytes[close] != 0x0A
-    else { return "" }
-    let inside = bytes[bytes.index(after: open)..<close]
+    let rest = text.utf8.prefix { $0 != 0x0A }.drop { $0 != UInt8(ascii: "[") }.dropFirst()
+    guard let close = rest.firstIndex(of: UInt8(ascii: "]")) else { return "" }
+    let inside = rest[..<close]
     // Accept `23/Nov/2026:07:31:01 +0800`, but not other bracketed text such as `Basic x`.
-    return isNumber(inside.first) && inside.contains(UInt8(ascii: ":")) && inside.count < 40
-      ? String(inside) ?? "" : ""
+    guard isNumber(inside.first), inside.contains(UInt8(ascii: ":")), inside.count < 40,
+      let timestamp = String(inside)
+    else { return "" }
+    return timestamp
   }
 
   private static func isNumber(_ byte: UInt8?) -> Bool { byte.map { $0 &- 0x30 < 10 } ?? false }

@@ -42,7 +42,6 @@ extension Facts {
 
   /// A file that was found but not read as a log.
   package struct SkippedInput: Sendable, Equatable {
-    /// The node that the file belongs to, if any.
     package var node: InputText?
     /// The file's path, in the same form as `Evidence.file`.
     package var file: InputText = ""
@@ -63,7 +62,6 @@ extension Facts {
   /// The skipped files that have error lines, which rule out an all-clear.
   package var skippedWithErrors: [SkippedInput] { skipped.filter { $0.errorLines > 0 } }
 
-  /// Why a file was not read as a log.
   package enum SkipReason: String, Sendable, CaseIterable {
     /// No line of the file looks like a Nacos log line.
     case unrecognised
@@ -111,10 +109,10 @@ package struct UnmatchedLines {
   private static let maxShapes = 16 * 1_024
 
   package init(_ sources: [(id: SourceID, node: NodeID, shapes: UnmatchedLineCounter)]) {
-    var all = UnmatchedLineCounter(capacity: UnmatchedLines.maxShapes)
+    var all = UnmatchedLineCounter(capacity: Self.maxShapes)
     for source in sources { all.merge(source.shapes) }
     let nodes = Dictionary(firstOf: sources.map { ($0.id, $0.node) })
-    for shape in all.sorted().prefix(UnmatchedLines.maxRows) {
+    for shape in all.sorted().prefix(Self.maxRows) {
       examples[rows.count] = (shape.example, nodes[shape.example.source] ?? .none)
       rows.append(
         Facts.UnmatchedLineGroup(
@@ -129,7 +127,7 @@ package struct UnmatchedLines {
 }
 
 extension Facts {
-  /// A summary of the HTTP responses in the input.
+  /// A summary of the pasted or saved HTTP responses.
   package struct Responses: Sendable {
     /// The number of files with responses, usable or not.
     package var files = 0
@@ -154,7 +152,6 @@ extension Facts {
 
     package var silentNodes: [InputText] { members.filter { $0.silentSince != nil }.map(\.node) }
   }
-
 }
 
 extension Facts.Node {

@@ -23,12 +23,15 @@ package enum InputKind: Sendable, Equatable {
   init(_ facts: Facts) {
     let all = facts.nodes.flatMap(\.logs)
     func areAll(_ kind: LogKind) -> Bool { all.allSatisfy { $0.log == kind.name } }
-    let logs: Logs = areAll(.client) ? .applications : areAll(.access) ? .requests : .servers
+    let logs: Logs =
+      if areAll(.client) { .applications } else if areAll(.access) { .requests } else { .servers }
     self =
       switch all.reduce(0, { $0 + $1.records }) {
       case 0 where facts.registry != nil: .answers
-      case 0: facts.responses.files > 0 ? .responses : .nothing(logs)
-      case let count: Excerpt.fitsOnScreen(records: count) ? .excerpt(logs) : .history(logs)
+      case 0 where facts.responses.files > 0: .responses
+      case 0: .nothing(logs)
+      case let count where Excerpt.fitsOnScreen(records: count): .excerpt(logs)
+      default: .history(logs)
       }
   }
 

@@ -43,9 +43,7 @@ extension FailedCalls {
   private var hasLoggedStop: Bool { isStopLogged && stoppedAt != nil }
 
   fileprivate func steps(hasAddress: Bool) -> [Step] {
-    var steps = stages.sorted { $0.milliseconds > $1.milliseconds }.flatMap {
-      self.steps(for: $0.cause)
-    }
+    var steps = stages.sorted { $0.milliseconds > $1.milliseconds }.map(\.cause).flatMap(self.steps)
     if steps.isEmpty { steps = [stepWithoutSlowStage] }
     guard !hasEmptyList else { return steps }
     if !hasAddress {

@@ -28,8 +28,8 @@ extension Facts.UnresolvedIssue.Situation {
       case .withoutEffect: isOffline ? .offlineWithoutEffect : .removalWithoutEffect
       case .heldTwice: .heldTwice
       case .nothingRemoved: .nothingRemoved
-      case .neverArrived where isClick: issue.isCertain ? .clickNotApplied : .clickNotSeen
-      case .neverArrived where !issue.isCertain: .changeNotSeen
+      case .neverArrived where !issue.isCertain: isClick ? .clickNotSeen : .changeNotSeen
+      case .neverArrived where isClick: .clickNotApplied
       case .neverArrived: isOffline ? .offlineNotApplied : .removalNotApplied
       case .unknown where isAPIGone: .apiGoneAndUnknown
       case .unknown where issue.status >= 400: .failedAndUnknown

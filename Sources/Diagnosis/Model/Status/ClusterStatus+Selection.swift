@@ -23,9 +23,9 @@ extension ClusterStatus {
       }
     }
     if let address = query.what, query.service != nil {
-      let others = instances.filter { (row: Row) -> Bool in
-        row.subject.mayHave(address: address) && !row.matches(query)
-          && !row.names { $0.isListed != false }.isEmpty
+      let others = instances.filter { row in
+        guard row.subject.mayHave(address: address), !row.matches(query) else { return false }
+        return !row.names { $0.isListed != false }.isEmpty
       }
       selected.otherServices = Set(others.compactMap(\.subject.service)).sorted()
     }
@@ -36,7 +36,7 @@ extension ClusterStatus {
 
 extension ClusterStatus.Row {
   fileprivate func matches(_ query: StatusQuery) -> Bool {
-    guard query.service.map(subject.serviceOnly.names.contains) ?? true else { return false }
+    if let service = query.service, !subject.serviceOnly.names.contains(service) { return false }
     guard let what = query.what else { return true }
     return subject.mayHave(address: what) || subject.names.contains(what) || nodes[what] != nil
       || consumers[what] != nil

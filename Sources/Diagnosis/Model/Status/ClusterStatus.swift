@@ -81,7 +81,9 @@ package struct ClusterStatus: Sendable {
     package var until: Int64?
 
     package init(place: InputText, application: InputText?, until: Int64?) {
-      (self.place, self.application, self.until) = (place, application, until)
+      self.place = place
+      self.application = application
+      self.until = until
     }
   }
 
@@ -118,20 +120,18 @@ package struct ClusterStatus: Sendable {
       case lacking
     }
 
-    package init() {}
-
     /// True if one node or consumer lists the instance and another does not.
     package var hasDisagreement: Bool {
-      comparison.map { $0 != .changing }
-        ?? (Set((Array(nodes.values) + consumers.values).compactMap(\.state.isListed)).count > 1)
+      if let comparison { return comparison != .changing }
+      return Set((Array(nodes.values) + consumers.values).compactMap(\.state.isListed)).count > 1
     }
 
     /// Sets `needsAttention` after lists have changed the cells.
     mutating func updateAttention(nodes names: [InputText], hasZeroWeight: Bool) {
       let states = Set(names.map { nodes[$0]?.state ?? .unknown })
-      needsAttention =
-        hasDisagreement || !states.isDisjoint(with: [.offline, .unhealthy, .unknown])
-        || states.contains(.online) && hasZeroWeight
+      var notable: Set<State> = [.offline, .unhealthy, .unknown]
+      if hasZeroWeight { notable.insert(.online) }
+      needsAttention = hasDisagreement || !states.isDisjoint(with: notable)
     }
   }
 
@@ -154,7 +154,6 @@ package struct ClusterStatus: Sendable {
     package var reason: Reason?
 
     package static let unknown = Cell(state: .unknown)
-
   }
 
   package enum Reason: Sendable, Equatable {
@@ -181,6 +180,5 @@ package struct ClusterStatus: Sendable {
     package var via: Facts.Operation.Channel?
     /// The node that received the request.
     package var node: InputText?
-
   }
 }
