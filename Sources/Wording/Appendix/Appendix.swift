@@ -8,8 +8,7 @@ package struct Appendix {
   /// Only what was not read or could not be judged, without which a reader would trust the report too much.
   init(unreadOf wording: Wording) {
     let input = InputAppendix(wording)
-    let blocks =
-      input.inputProblems() + input.notEvaluable() + input.skipped() + input.unmatched()
+    let blocks = input.inputProblems() + input.notEvaluable() + input.skipped() + input.unmatched()
     parts = [.part(wording.words(WordingHeading.notRead), level: 3, blocks)]
   }
 

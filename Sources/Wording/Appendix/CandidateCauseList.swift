@@ -29,9 +29,8 @@ struct CandidateCauseList: SectionBuilder {
 
   /// Describes a cause: its certainty, name and explanation.
   private func describeCause(_ cause: Facts.Cause) -> RichText {
-    let says = words(
-      WordingNote.causeWithReason(
-        cause: causeName(cause.cause), reason: wording.localized(cause.reason)))
+    let reason = wording.localized(cause.reason)
+    let says = words(WordingNote.causeWithReason(cause: causeName(cause.cause), reason: reason))
     return [words(cause.verdict) + words.colon + says, wording.links(cause.evidence, limit: 1)]
       .joined(separator: " ")
   }

@@ -24,3 +24,10 @@ package struct EvidenceSection: SectionBuilder {
     }
   }
 }
+
+extension Localizer {
+  /// The place of a cited record, with a remark if its node now has another file of that name.
+  func location(_ place: RichText, of record: Facts.Evidence) -> RichText {
+    record.replacedFile == nil ? place : self(WordingPod.earlierFile(location: place))
+  }
+}

@@ -16,28 +16,26 @@ struct FindingsAppendix: SectionBuilder {
 
   /// A table with a row for each consumer, instance and outage.
   private func failedCalls() -> [DocumentBlock] {
-    let all = facts.failedCalls
-    let rows = all.prefix(Self.maxCallRows).map { calls in
-      [
-        wording.period(calls.interval, isOver: !calls.isOngoing), wording.localized(calls.title),
-        wording.localized(calls.text),
-        wording.links(calls.evidence, limit: 2),
+    let headings: [WordingHeading] = [.when, .calls, .delays, .evidence]
+    let table = wording.table(headings, of: facts.failedCalls, limit: Self.maxCallRows) { calls in
+      let texts = calls.texts
+      return [
+        wording.period(calls.interval, isOver: !calls.isOngoing), wording.localized(texts.title),
+        wording.localized(texts.text), wording.links(calls.evidence, limit: 2),
       ]
     }
-    return wording.section(
-      .failedCalls, level: 4,
-      wording.table([.when, .calls, .delays, .evidence], rows)
-        + wording.leftOut(all.count - rows.count))
+    return wording.section(.failedCalls, level: 4, table)
   }
 
   func blocks() -> [DocumentBlock] {
     // The advice of a finding would mislead if it only followed from a node problem that has ended.
     let caused = facts.consequenceIDs
     let independent = facts.independentFindings.map { facts.findings[$0] }.borrowed.filter {
-      $0.severity >= .notice && (!caused.contains($0.id) || $0.healed == false || $0.calls != nil)
+      finding in
+      guard finding.severity >= .notice else { return false }
+      return !caused.contains(finding.id) || finding.healed == false || finding.calls != nil
     }
-    let explained = independent.worstFirst.grouped(by: \.kind)
-      .prefix(Self.maxExplainedKinds)
+    let explained = independent.worstFirst.grouped(by: \.kind).prefix(Self.maxExplainedKinds)
     let ids = Set(explained.joined().map(\.id))
     let others = findingTable(facts.findings.borrowed.filter { !ids.contains($0.id) })
     let parts = NodeProblemGroup.of(facts.nodeProblems).flatMap(details) + explained.map(details)
@@ -46,62 +44,56 @@ struct FindingsAppendix: SectionBuilder {
   }
 
   private func details(_ problems: NodeProblemGroup) -> [DocumentBlock] {
-    guard problems.isFolded else {
-      return problems.all.map { problem in
-        let facts = [
-          wording.interval(problem.interval), words(problem.verdict),
-          wording.links(problem.evidence, limit: 3),
-        ]
-        let says =
-          ([problem.text] + problem.advice).map { wording.asSentence(wording.localized($0)) }
-          + groups.lacking(problem)
-        let text = [facts.joined(separator: " · "), says.joined(separator: words.gap)]
-        return .part(wording.localized(problem.title), level: 4, text.map { .paragraph($0) })
-      }
-    }
+    guard problems.isFolded else { return problems.all.map(details) }
     let example =
       words(WordingHeading.example) + words.colon + wording.localized(problems.first.text)
     let says =
-      ([example] + groups.advice(problems).map(wording.localized)).map(wording.asSentence)
+      [wording.asSentence(example)] + groups.advice(problems).map(wording.localizedSentence)
       + groups.lacking(problems.first)
-    let rows = problems.times.prefix(Self.maxOccurrences).map { time in
+    let headings: [WordingHeading] = [.when, .nodes, .evidence]
+    let times = wording.table(headings, of: problems.times, limit: Self.maxOccurrences) { time in
       [
         wording.interval(time.interval), wording.list(NodeProblemGroup.names(time)),
         wording.links(time.compactMap(\.evidence.first), limit: 3),
       ]
     }
-    let times =
-      wording.table([.when, .nodes, .evidence], rows)
-      + wording.leftOut(problems.times.count - rows.count)
-    return [
-      .part(
-        groups.title(problems), level: 4, [.paragraph(says.joined(separator: words.gap))] + times)
-    ]
+    let blocks = [.paragraph(says.joined(separator: words.gap))] + times
+    return [.part(groups.title(problems), level: 4, blocks)]
+  }
+
+  private func details(_ problem: Facts.NodeProblem) -> DocumentBlock {
+    let texts = problem.texts
+    let links = wording.links(problem.evidence, limit: 3)
+    let data = [wording.interval(problem.interval), words(problem.verdict), links]
+    let says =
+      ([texts.text] + texts.advice).map(wording.localizedSentence) + groups.lacking(problem)
+    let paragraphs = [data.joined(separator: " · "), says.joined(separator: words.gap)]
+    return .part(wording.localized(texts.title), level: 4, paragraphs.map { .paragraph($0) })
   }
 
   /// Explains the first of several similar findings, and names those with another title.
   private func details(_ alike: [Facts.Finding]) -> DocumentBlock {
     let first = alike[0]
     let nodes = alike.flatMap(\.nodes.affected).distinct
-    let hasTime = first.interval.from.map(clock.isKnown) ?? false
-    let facts = [
+    let texts = first.texts
+    let data = [
       wording.chip(first.severity),
-      hasTime ? wording.interval(first.interval) + healed(first) : RichText(),
+      first.interval.from.map(clock.isKnown) == true ? when(first) : "",
       labelled(.nodes, wording.abbreviatedList(nodes, NodeProblemGroup.manyNodes)),
       labelled(.certainty, words(first.verdict)), labelled(.rule, .code(first.rule)),
       wording.measured(first.measured), wording.links(first.evidence, limit: 3),
     ]
     let pages = first.references.map { $0.hasPrefix("https://") ? RichText(.link($0)) : .code($0) }
-    let advice = first.advice.map { wording.asSentence(wording.localized($0)) }
+    let advice = texts.advice.map(wording.localizedSentence)
     // The causes of an operation are listed with that operation.
     let alternatives =
       wording.index.operation(of: first) == nil
       ? CandidateCauseList(wording).causes(first.alternatives) : []
     let items = [
-      wording.asSentence(wording.localized(first.text)),
+      wording.localizedSentence(texts.text),
       labelled(.advice, advice.joined(separator: words.gap)),
       labelled(.excluded, alternatives.joined(separator: " · ")),
-      labelled(.reference, pages.joined(separator: " ")), facts.joined(separator: " · "),
+      labelled(.reference, pages.joined(separator: " ")), data.joined(separator: " · "),
     ]
     return .part(
       wording.localized(first.title) + wording.similarSuffix(alike.count - 1), level: 4,
@@ -116,40 +108,35 @@ struct FindingsAppendix: SectionBuilder {
   private func similar(_ alike: [Facts.Finding]) -> [DocumentBlock] {
     guard alike.count > 1 else { return [] }
     let all = Facts.Interval(around: alike.map(\.interval))
-    let total = words(
-      WordingNote.ofKind(
-        count: alike.count, from: wording.moment(all.from), to: wording.moment(all.to)))
+    let total = WordingNote.ofKind(
+      count: alike.count, from: wording.moment(all.from), to: wording.moment(all.to))
     let others = alike.grouped(by: \.title).dropFirst().map { $0[0] }
-    let items = others.prefix(Self.maxSimilarFindings).map {
-      [
-        wording.localized($0.title), wording.interval($0.interval) + healed($0),
-        wording.links($0.evidence, limit: 1),
-      ]
-      .joined(separator: " · ")
+    let items = others.prefix(Self.maxSimilarFindings).map { other in
+      [wording.localized(other.title), when(other), wording.links(other.evidence, limit: 1)]
+        .joined(separator: " · ")
     }
-    return [.paragraph(total)] + (items.isEmpty ? [] : [.list(items)])
+    return [.paragraph(words(total))] + wording.bulleted(items)
       + wording.leftOut(others.count - items.count, like: others.last?.subject)
   }
 
   /// A table with a row for each kind of finding, the most severe first.
   private func findingTable(_ findings: [Facts.Finding]) -> [DocumentBlock] {
     let kinds = wording.kinds(of: findings.worstFirst)
-    let rows = kinds.prefix(Self.maxFindingRows).map { first, count -> [RichText] in
+    let headings: [WordingHeading] = [.severity, .title, .certainty, .when, .rule, .evidence]
+    return wording.table(headings, of: kinds, limit: Self.maxFindingRows) { first, count in
       [
         wording.chip(first.severity),
-        wording.localized(first.title) + wording.similarSuffix(count - 1),
-        words(first.verdict),
+        wording.localized(first.title) + wording.similarSuffix(count - 1), words(first.verdict),
         wording.interval(first.interval), .code(first.rule),
         wording.links(first.evidence, limit: 1),
       ]
     }
-    return wording.table([.severity, .title, .certainty, .when, .rule, .evidence], rows)
-      + wording.leftOut(kinds.count - rows.count)
   }
 
-  /// A suffix that says whether the finding was resolved; empty if that does not apply.
-  private func healed(_ finding: Facts.Finding) -> RichText {
-    guard let healed = finding.healed else { return RichText() }
-    return words.comma + words(healed ? WordingTerm.healed : .notHealed)
+  /// The finding's time, and whether it was resolved if that applies.
+  private func when(_ finding: Facts.Finding) -> RichText {
+    let time = wording.interval(finding.interval)
+    guard let healed = finding.healed else { return time }
+    return time + words.comma + words(healed ? WordingTerm.healed : .notHealed)
   }
 }

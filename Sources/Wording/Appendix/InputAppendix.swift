@@ -17,22 +17,23 @@ struct InputAppendix: SectionBuilder {
   func coverage() -> [DocumentBlock] {
     let nodes = facts.nodes.filter { !$0.logs.isEmpty }
     guard !nodes.isEmpty else { return [] }
-    let rows = nodes.map { node in
+    var blocks = wording.table([.node, .when, .records, .gaps], of: nodes) { node in
       let gaps = node.logs.flatMap { log in
         log.gaps.map { "\(log.log) \(wording.interval($0))" as RichText }
       }
       return [
         words(node.id), wording.interval(Facts.Interval(around: node.logs.map(\.span))),
-        node.logs.map { records(of: $0) }.joined(separator: words.comma),
+        node.logs.map(records).joined(separator: words.comma),
         wording.abbreviatedList(gaps, Self.maxGaps, separator: words.comma),
       ]
     }
+    blocks += byteTotals()
     let lossy = Set(nodes.flatMap(\.logs).filter(\.lossy).map(\.log)).sorted()
-    let note = words(WordingCoverage.lossy(logs: wording.list(lossy.map { InputText($0) })))
-    return wording.section(
-      .coverage, level: 4,
-      wording.table([.node, .when, .records, .gaps], rows) + byteTotals()
-        + (lossy.isEmpty ? [] : [.paragraph(note)]))
+    if !lossy.isEmpty {
+      let logs = wording.list(lossy.map { InputText($0) })
+      blocks.append(.paragraph(words(WordingCoverage.lossy(logs: logs))))
+    }
+    return wording.section(.coverage, level: 4, blocks)
   }
 
   /// A log's name and record count, such as "naming-server 123", with the number of unmatched records.
@@ -44,25 +45,23 @@ struct InputAppendix: SectionBuilder {
 
   func clocks() -> [DocumentBlock] {
     guard facts.input != .answers else { return [] }
-    let rows: [[RichText]] = facts.nodes.map { node in
-      [
-        words(node.id), wording.codes(node.addresses, separator: " "),
-        node.version.map { "\(words($0.value)) (\(words($0.basis)))" } ?? "?",
-        node.zone.map { zone($0) }.joined(separator: words.comma), clock(of: node),
-        node.clock.map { "\($0.pairs)" } ?? RichText(),
-        node.clock.map { words(WordingSync.milliseconds(number: signed(-$0.appliedMs))) }
-          ?? RichText(),
-      ]
+    let headings: [WordingHeading] = [.node, .addresses, .version, .zone, .clock, .pairs, .applied]
+    let table = wording.table(headings, of: facts.nodes) { node in
+      let version: RichText = node.version.map { "\(words($0.value)) (\(words($0.basis)))" } ?? "?"
+      let zones = node.zone.map(zone).joined(separator: words.comma)
+      return [words(node.id), wording.codes(node.addresses, separator: " "), version, zones]
+        + clockCells(of: node)
     }
-    return wording.section(
-      .clocks, level: 4,
-      wording.table([.node, .addresses, .version, .zone, .clock, .pairs, .applied], rows))
+    return wording.section(.clocks, level: 4, table)
   }
 
-  private func clock(of node: Facts.Node) -> RichText {
-    guard let clock = node.clock else { return words(WordingNote.noClock) }
-    if clock.reference == node.id { return words(WordingNote.reference) }
-    return words(WordingNote.ahead(high: signed(clock.highMs), low: signed(clock.lowMs)))
+  /// The offset of the node's clock, the number of record pairs that show it, and the applied correction.
+  private func clockCells(of node: Facts.Node) -> [RichText] {
+    guard let clock = node.clock else { return [words(WordingNote.noClock), "", ""] }
+    let ahead = WordingNote.ahead(high: signed(clock.highMs), low: signed(clock.lowMs))
+    let applied = WordingSync.milliseconds(number: signed(-clock.appliedMs))
+    let offset = clock.reference == node.id ? .reference : ahead
+    return [words(offset), "\(clock.pairs)", words(applied)]
   }
 
   private func signed(_ number: Int) -> RichText {
@@ -76,20 +75,18 @@ struct InputAppendix: SectionBuilder {
       WordingNote.zoneFrom(basis: basis, from: wording.moment(from), offset: zone.offset))
   }
 
-  func byteTotals() -> [DocumentBlock] {
+  private func byteTotals() -> [DocumentBlock] {
     let all = facts.coverage
     guard all.bytes > 0 else { return [] }
-    func part(_ wording: (Int64) -> WordingCoverage, _ bytes: Int64) -> RichText {
-      bytes > 0 ? words(wording(bytes)) : RichText()
-    }
-    let parts = [
-      words(WordingCoverage.parsed(bytes: all.parsed)),
-      part(WordingCoverage.unparsed, all.unparsed),
-      part(WordingCoverage.separators, all.separators), part(WordingCoverage.cut, all.cut),
-      part(WordingCoverage.skipped, all.skipped), part(WordingCoverage.unreadable, all.unreadable),
-    ]
+    var parts = [WordingCoverage.parsed(bytes: all.parsed)]
+    if all.unparsed > 0 { parts.append(.unparsed(bytes: all.unparsed)) }
+    if all.separators > 0 { parts.append(.separators(bytes: all.separators)) }
+    if all.cut > 0 { parts.append(.cut(bytes: all.cut)) }
+    if all.skipped > 0 { parts.append(.skipped(bytes: all.skipped)) }
+    if all.unreadable > 0 { parts.append(.unreadable(bytes: all.unreadable)) }
+    let shares = parts.map { words($0) }.joined(separator: words.comma)
     let total = words(WordingCoverage.total(bytes: all.bytes, files: all.files))
-    return [.paragraph(total + words.colon + parts.joined(separator: words.comma) + words.stop)]
+    return [.paragraph(total + words.colon + shares + words.stop)]
   }
 
   /// The section on skipped files: a table of unrecognised files, and one line for each other reason.
@@ -98,22 +95,20 @@ struct InputAppendix: SectionBuilder {
     let others = Facts.SkipReason.allCases.filter { $0 != .unrecognised }.compactMap { reason in
       skipped(facts.skipped.filter { $0.reason == reason })
     }
-    return wording.section(
-      .skipped, level: 4, unrecognised(unknown) + (others.isEmpty ? [] : [.list(others)]))
+    return wording.section(.skipped, level: 4, unrecognised(unknown) + wording.bulleted(others))
   }
 
   private func unrecognised(_ files: [Facts.SkippedInput]) -> [DocumentBlock] {
     guard !files.isEmpty else { return [] }
-    let rows: [[RichText]] = files.prefix(Self.fileRows).map { file in
+    let headings: [WordingHeading] = [.file, .node, .bytes, .lines, .firstLine]
+    let table = wording.table(headings, of: files, limit: Self.fileRows) { file in
       [
         words.code(file.file), words(file.node ?? ""), "\(file.bytes)",
         file.lines.map { "\($0)" } ?? "?",
         file.shape.map { .code(words.text($0).clipped(to: 120)) } ?? RichText(),
       ]
     }
-    return [.paragraph(words(summary(of: files)))]
-      + wording.table([.file, .node, .bytes, .lines, .firstLine], rows)
-      + wording.leftOut(files.count - Self.fileRows)
+    return [.paragraph(words(summary(of: files)))] + table
   }
 
   /// The common reason for skipping these files.
@@ -134,63 +129,52 @@ struct InputAppendix: SectionBuilder {
 
   func late() -> [DocumentBlock] {
     guard !facts.late.isEmpty else { return [] }
-    let rows: [[RichText]] = facts.late.prefix(Self.fileRows).map { item in
+    let headings: [WordingHeading] = [.node, .file, .records, .first, .last, .latest]
+    let table = wording.table(headings, of: facts.late, limit: Self.fileRows) { item in
       [
         words(item.node), words.code(item.file), "\(item.count)",
-        wording.moment(item.interval.from),
-        wording.moment(item.interval.to), words(RoundedDuration(item.latestMs)),
+        wording.moment(item.interval.from), wording.moment(item.interval.to),
+        words(RoundedDuration(item.latestMs)),
       ]
     }
-    return wording.section(
-      .late, level: 4,
-      [.paragraph(words(WordingCoverage.late))]
-        + wording.table([.node, .file, .records, .first, .last, .latest], rows)
-        + wording.leftOut(facts.late.count - Self.fileRows))
+    return wording.section(.late, level: 4, [.paragraph(words(WordingCoverage.late))] + table)
   }
 
   func notEvaluable() -> [DocumentBlock] {
-    let rows: [[RichText]] = facts.notEvaluable.map { item in
-      [
-        .code(item.rule), words(item.node ?? ""), wording.localized(item.reason),
-        wording.localized(item.remedy),
-      ]
+    let table = wording.table([.rule, .node, .reason, .remedy], of: facts.notEvaluable) { item in
+      [.code(item.rule), words(item.node ?? "")]
+        + [item.reason, item.remedy].map(wording.localized)
     }
-    return wording.section(
-      .notEvaluable, level: 4, wording.table([.rule, .node, .reason, .remedy], rows))
+    return wording.section(.notEvaluable, level: 4, table)
   }
 
   func unmatched() -> [DocumentBlock] {
-    let rows: [[RichText]] = facts.unmatched.map { shape in
+    let table = wording.table([.log, .shape, .count, .example], of: facts.unmatched) { shape in
       [
         "\(shape.log)", .code(words.text(shape.shape).clipped(to: 200)),
         shape.isExact ? "\(shape.count)" : "≥ \(shape.count)",
         shape.example.map { wording.link($0) } ?? RichText(),
       ]
     }
-    return wording.section(
-      .unmatched, level: 4, wording.table([.log, .shape, .count, .example], rows))
+    return wording.section(.unmatched, level: 4, table)
   }
 
   func harmless() -> [DocumentBlock] {
     guard !facts.harmless.isEmpty else { return [] }
-    let mostFrequent = facts.harmless.sorted { $0.count > $1.count }.prefix(
-      Self.harmlessKinds)
-    let rows: [[RichText]] = mostFrequent.map { item in
+    let byCount = facts.harmless.sorted { $0.count > $1.count }
+    let headings: [WordingHeading] = [.pattern, .count, .meaning]
+    let table = wording.table(headings, of: byCount, limit: Self.harmlessKinds) { item in
       [.code(item.pattern), "\(item.count)", wording.localized(item.says)]
     }
-    return wording.section(
-      .harmless, level: 4,
-      [.paragraph(words(WordingReport.whyHarmless))]
-        + wording.table([.pattern, .count, .meaning], rows)
-        + wording.leftOut(facts.harmless.count - rows.count))
+    let lead = DocumentBlock.paragraph(words(WordingReport.whyHarmless))
+    return wording.section(.harmless, level: 4, [lead] + table)
   }
 
   func inputProblems() -> [DocumentBlock] {
-    guard !facts.inputProblems.isEmpty else { return [] }
-    let items = facts.inputProblems.map {
-      words.code($0.source) + words.colon + wording.localized($0.message)
+    let items = facts.inputProblems.map { problem in
+      words.code(problem.source) + words.colon + wording.localized(problem.message)
     }
-    return wording.section(.troubles, level: 4, [.list(items)])
+    return wording.section(.troubles, level: 4, wording.bulleted(items))
   }
 
   func reproduce() -> [DocumentBlock] {

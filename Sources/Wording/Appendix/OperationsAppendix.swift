@@ -8,14 +8,15 @@ struct OperationsAppendix: SectionBuilder {
   private static let operationsOfKind = 2
 
   let wording: Wording
+  private var operations: OperationWording { OperationWording(wording) }
 
   func blocks() -> [DocumentBlock] {
     guard !facts.operations.isEmpty || !facts.uncited.isEmpty else { return [] }
     let weights = facts.operations.indices.map(weight)
     var shown = weights.indices.filter { weights[$0] > 0 }.sorted { weights[$0] > weights[$1] }
     if shown.count > Self.inFull {
-      shown = shown.grouped(by: similarityKey).flatMap { $0.prefix(Self.operationsOfKind) }
-      shown.removeLast(max(0, shown.count - Self.inFull))
+      let examples = shown.grouped(by: similarityKey).flatMap { $0.prefix(Self.operationsOfKind) }
+      shown = Array(examples.prefix(Self.inFull))
     }
     var blocks = shown.map { operation(facts.operations[$0]) }
     let described = Set(shown)
@@ -23,15 +24,14 @@ struct OperationsAppendix: SectionBuilder {
     let table = others.count <= Self.inTable ? compactTable(others) : kindTable(others)
     blocks += shown.isEmpty ? table : wording.section(.otherOperations, level: 4, table)
     if !facts.uncited.isEmpty {
-      let counts = facts.uncited.sorted { $0.key.rawValue < $1.key.rawValue }.map {
-        words(WordingReport.operationCount(count: $0.value, kind: $0.key))
+      let counts = facts.uncited.sorted { $0.key.rawValue < $1.key.rawValue }.map { kind, count in
+        words(WordingReport.operationCount(count: count, kind: kind))
       }
       let all = counts.joined(separator: words.comma)
       blocks.append(.paragraph(words(WordingNote.uncited(counts: all))))
     }
     for (list, count) in facts.omittedCounts.sorted(by: { $0.key < $1.key }) {
-      let note = words(WordingNote.cutList(count: count, list: list))
-      blocks.append(.paragraph(note))
+      blocks.append(.paragraph(words(WordingNote.cutList(count: count, list: list))))
     }
     return blocks
   }
@@ -49,30 +49,27 @@ struct OperationsAppendix: SectionBuilder {
   }
 
   private func operation(_ operation: Facts.Operation) -> DocumentBlock {
-    var parts = [
-      (operation.executedAt ?? operation.requestedAt).map { wording.interval($0.interval) }
-        ?? RichText()
-    ]
+    var notes: [WordingNote] = []
     if let by = operation.by {
       let who = wording.codes([by.address, by.agent].filter { !$0.isEmpty }, separator: " ")
-      parts.append(words(WordingNote.by(who: who)))
+      notes.append(.by(who: who))
     }
-    if let status = operation.status {
-      parts.append(words(WordingNote.statusWas(status: status)))
-    }
+    if let status = operation.status { notes.append(.statusWas(status: status)) }
     if operation.identified != .proved {
-      parts.append(words(WordingNote.decodedSubject(verdict: operation.identified)))
+      notes.append(.decodedSubject(verdict: operation.identified))
     }
-    parts.append(wording.links(operation.evidence, limit: 4))
-    var blocks: [DocumentBlock] = [.paragraph(parts.joined(separator: " · "))]
+    var parts = notes.map { words($0) } + [wording.links(operation.evidence, limit: 4)]
+    if let place = operation.executedAt ?? operation.requestedAt {
+      parts.insert(wording.interval(place.interval), at: 0)
+    }
     // The effect on each node, such as "node1: took effect within 0.6 s [e4]".
     let effects = groups(of: operation).map { group in
       [group.says, wording.links(group.lines, limit: 2)].joined(separator: " ")
     }
     let items = effects + CandidateCauseList(wording).causes(operation.differential)
-    if !items.isEmpty { blocks.append(.list(items)) }
-    blocks += candidates(operation)
-    return .part(OperationWording(wording).describe(operation), level: 4, blocks)
+    let blocks =
+      [.paragraph(parts.joined(separator: " · "))] + wording.bulleted(items) + candidates(operation)
+    return .part(operations.describe(operation), level: 4, blocks)
   }
 
   /// Describes the operation's effects, grouping nodes with the same result.
@@ -83,11 +80,10 @@ struct OperationsAppendix: SectionBuilder {
     let involved = [operation.requestedAt?.node, operation.executedAt?.node]
     return effects.grouped(by: \.shown.plainText).map { group in
       var nodes = group.map(\.node)
-      let isMany = nodes.count > NodeProblemGroup.manyNodes
-      if isMany {
+      if nodes.count > NodeProblemGroup.manyNodes {
         nodes = nodes.filter { involved.contains($0) } + nodes.filter { !involved.contains($0) }
       }
-      let names = wording.abbreviatedList(nodes, isMany ? Wording.maxNames : nodes.count)
+      let names = wording.abbreviatedNodes(nodes)
       return (names + words.colon + group[0].shown, group.flatMap(\.lines))
     }
   }
@@ -97,25 +93,24 @@ struct OperationsAppendix: SectionBuilder {
     let reason = effect.reason.map { wording.localized($0.message) } ?? RichText()
     switch effect.state {
     case .applied:
-      let says = words(WordingNote.inEffect(time: OperationWording(wording).duration(effect)))
+      let says = words(WordingNote.inEffect(time: operations.duration(effect)))
       return [says, reason].joined(separator: words.comma)
     case .notApplied:
       return [.strong(words(WordingTerm.notApplied)), reason].joined(separator: words.colon)
     // The reason is enough: the state was already set, or the instance was absent.
     case .unchanged: return reason.isEmpty ? words(WordingTerm.unchanged) : reason
-    default: return [words(Certainty.notEvaluable), reason].joined(separator: words.colon)
+    case .notEvaluable:
+      return [words(Certainty.notEvaluable), reason].joined(separator: words.colon)
     }
   }
 
   private func candidates(_ operation: Facts.Operation) -> [DocumentBlock] {
     guard !operation.candidates.isEmpty else { return [] }
     let items = operation.candidates.map { candidate in
-      let verdict = words(candidate.verdict)
-      let what = words(
-        WordingNote.operationUnplaced(
-          kind: candidate.kind, what: wording.subject(candidate.subject)))
-      return "\(verdict)\(words.colon)\(what) \(wording.links(candidate.evidence, limit: 4))"
-        as RichText
+      let subject = wording.subject(candidate.subject)
+      let what = words(WordingNote.operationUnplaced(kind: candidate.kind, what: subject))
+      let links = wording.links(candidate.evidence, limit: 4)
+      return "\(words(candidate.verdict))\(words.colon)\(what) \(links)" as RichText
     }
     return [.paragraph(words(WordingHeading.candidates) + words.closingColon), .list(items)]
   }
@@ -124,38 +119,30 @@ struct OperationsAppendix: SectionBuilder {
   private struct SimilarityKey: Hashable {
     var kind: Facts.Operation.Kind
     var status: Int
-    /// The number of nodes in each state, in 16 bits each.
-    var states: UInt64 = 0
+    /// The number of nodes in each state.
+    var states: [OperationEffect.State: Int]
     var severity: Severity?
     var finding: String?
   }
 
   private func similarityKey(_ place: Int) -> SimilarityKey {
     let worst = wording.index.worst(of: place)
-    var key = SimilarityKey(
-      kind: facts.operations[place].kind, status: facts.operations[place].status ?? 0,
+    let operation = facts.operations[place]
+    return SimilarityKey(
+      kind: operation.kind, status: operation.status ?? 0,
+      states: Dictionary(operation.effects.map { ($0.state, 1) }, uniquingKeysWith: +),
       severity: worst?.severity, finding: worst?.kind)
-    for effect in facts.operations[place].effects {
-      switch effect.state {
-      case .applied: key.states += 1
-      case .notApplied: key.states += 1 << 16
-      case .unchanged: key.states += 1 << 32
-      case .notEvaluable: key.states += 1 << 48
-      }
-    }
-    return key
   }
 
   private func compactTable(_ places: [Int]) -> [DocumentBlock] {
-    let rows = places.map { facts.operations[$0] }.map { operation in
+    let headings: [WordingHeading] = [.time, .operation, .subject, .status, .shown, .evidence]
+    return wording.table(headings, of: places.map { facts.operations[$0] }) { operation in
       [
-        wording.moment(operation.began), words(operation.kind),
-        wording.name(operation.subject) ?? words(WordingNote.someInstance),
-        status(operation), OperationWording(wording).weight(of: operation) ?? shownEach(operation),
+        wording.moment(operation.began), words(operation.kind), operations.target(of: operation),
+        status(operation), operations.weight(of: operation) ?? shownEach(operation),
         wording.links(operation.evidence, limit: 3),
       ]
     }
-    return wording.table([.time, .operation, .subject, .status, .shown, .evidence], rows)
   }
 
   /// A table with one row per kind of operation, using the first as the example.
@@ -164,12 +151,11 @@ struct OperationsAppendix: SectionBuilder {
     let described = kinds.prefix(Self.inTable)
     let cells = described.map { alike in
       let operation = facts.operations[alike[0]]
+      let last = facts.operations[alike[alike.count - 1]]
       return [
-        words(operation.kind), status(operation), "\(alike.count)",
-        wording.moment(operation.began),
-        wording.moment(facts.operations[alike[alike.count - 1]].began),
-        wording.subject(operation.subject),
-        shownEach(operation), wording.links(operation.evidence, limit: 3),
+        words(operation.kind), status(operation), "\(alike.count)", wording.moment(operation.began),
+        wording.moment(last.began), wording.subject(operation.subject), shownEach(operation),
+        wording.links(operation.evidence, limit: 3),
       ]
     }
     let headings: [WordingHeading] = [

@@ -19,31 +19,32 @@ package struct ChartBuilder: SectionBuilder {
   package func chart(
     of timelines: [Facts.Timeline], covering moments: [Int64] = [], hasAllLanes: Bool = false
   ) -> TimelineChart? {
-    guard
-      !timelines.isEmpty || !facts.nodeProblems.isEmpty
-        || hasAllLanes && !facts.wrongListings.isEmpty
+    let hasLanes = !facts.nodeProblems.isEmpty || hasAllLanes && !facts.wrongListings.isEmpty
+    guard !timelines.isEmpty || hasLanes, let time = time(of: timelines, covering: moments)
     else { return nil }
-    return time(of: timelines, covering: moments).map {
-      chart(of: timelines, facts.nodeProblems, in: $0, hasAllLanes: hasAllLanes)
-    }
+    return chart(of: timelines, facts.nodeProblems, in: time, hasAllLanes: hasAllLanes)
   }
 
   func chart(
     of timelines: [Facts.Timeline], _ problems: [Facts.NodeProblem], in time: ClosedRange<Int64>,
     hasAllLanes: Bool = false
   ) -> TimelineChart {
-    let drawn = ChartSelection(
-      timelines.map { ranked($0, in: time) }, maxCount: Self.maxChartRows)
-    let nodes = NodeLanes(wording).lanes(problems, in: time, withIdle: hasAllLanes)
+    let drawn = ChartSelection(timelines.map { ranked($0, in: time) }, maxCount: Self.maxChartRows)
+    let nodes = NodeLanes(wording: wording, time: time).lanes(problems, withIdle: hasAllLanes)
     let shown = drawn.shown.map(\.timeline)
-    return TimelineChart(
+    let instances = InstanceTracks(wording: wording, time: time)
+    let consumers = ConsumerTracks(wording: wording, time: time)
+    var chart = TimelineChart(
       from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time),
-      nodes: nodes.shown + ConsumerTracks(wording).disconnectionTracks(shown, in: time),
-      rows: drawn.shown.map { InstanceTracks(wording).row($0.timeline, alike: $0.alike, in: time) }
-        + ConsumerTracks(wording).rowsWithoutInstance(shown, in: time), language: words.language,
-      leftOut: drawn.leftOut + (facts.omittedCounts["timelines"] ?? 0),
-      nodesLeftOut: nodes.leftOut > 0
-        ? words(WordingPicture.nodesNotDrawn(count: nodes.leftOut)) : RichText())
+      nodes: nodes.shown + consumers.disconnectionTracks(shown),
+      rows: drawn.shown.map { instances.row($0.timeline, alike: $0.alike) }
+        + consumers.rowsWithoutInstance(shown),
+      language: words.language,
+      leftOut: drawn.leftOut + facts.omittedCounts["timelines", default: 0])
+    if nodes.leftOut > 0 {
+      chart.nodesLeftOut = words(WordingPicture.nodesNotDrawn(count: nodes.leftOut))
+    }
+    return chart
   }
 
   /// The chart's time range: from the first to the last change in `window` plus a margin.
@@ -53,11 +54,24 @@ package struct ChartBuilder: SectionBuilder {
     of timelines: [Facts.Timeline], covering others: [Int64] = [],
     within window: ClosedRange<Int64> = Int64.min...Int64.max
   ) -> ClosedRange<Int64>? {
-    guard let start = facts.span.from, let last = wording.lastMoment,
-      start < facts.span.to ?? start
+    guard let start = facts.span.from, let last = wording.lastMoment, facts.span.durationMs > 0
     else { return nil }
-    let begin = max(start, facts.selectedSpan.from ?? .min)
-    let end = max(begin + 1, min(last, facts.selectedSpan.to ?? .max))
+    let begin = max(start, facts.selectedSpan.lowerBound)
+    let end = max(begin + 1, min(last, facts.selectedSpan.upperBound))
+    let inWindow = changes(in: timelines).filter(window.contains)
+    let moments = (inWindow + others).filter((begin...end).contains)
+    guard let first = moments.min(), var until = moments.max() else { return begin...end }
+    let isStillWrong = timelines.lazy.flatMap(wronglyListedPeriods).contains { period in
+      period.to == nil && !period.begins(after: window.upperBound)
+    }
+    if isStillWrong { until = end }
+    let margin = max(Self.minMarginMs, (until - first) / 15)
+    let from = max(begin, first - margin)
+    return from...max(from + 1, min(end, until + margin))
+  }
+
+  /// The times at which anything that a chart of these instances draws begins or ends.
+  private func changes(in timelines: [Facts.Timeline]) -> [Int64] {
     var moments = timelines.flatMap { $0.nodes.flatMap { $0.periods.compactMap(\.from) } }
     for consumer in timelines.flatMap(\.consumers) {
       moments += consumer.drops.compactMap(\.from) + consumer.failedCalls
@@ -67,51 +81,32 @@ package struct ChartBuilder: SectionBuilder {
     where services.contains(service) {
       moments += calls
     }
-    moments += facts.nodeProblems.flatMap { [$0.interval.from, $0.interval.to] }.compactMap { $0 }
-    moments = (moments.filter(window.contains) + others).filter { $0 >= begin && $0 <= end }
-    guard var first = moments.min(), var until = moments.max() else { return begin...end }
-    let isOpen = timelines.contains {
-      wronglyListedPeriods(of: $0).contains { $0.to == .max && $0.from <= window.upperBound }
-    }
-    if isOpen { until = end }
-    let margin = max(Self.minMarginMs, (until - first) / 15)
-    first = max(begin, first - margin)
-    until = min(end, until + margin)
-    return first...max(first + 1, until)
+    return moments
+      + facts.nodeProblems.flatMap { [$0.interval.from, $0.interval.to] }.compactMap(\.self)
   }
 
-  func ranked(_ timeline: Facts.Timeline, in time: ClosedRange<Int64>)
-    -> ChartSelection.RankedTimeline
-  {
+  func ranked(_ timeline: Facts.Timeline, in time: ClosedRange<Int64>) -> ChartSelection.Candidate {
     let wrong = wronglyListedPeriods(of: timeline)
-    return ChartSelection.RankedTimeline(
-      timeline: timeline,
-      wrong: wrong.reduce(0) {
-        $0 + max(0, min($1.to, time.upperBound) - max($1.from, time.lowerBound))
-      },
-      isOpen: wrong.contains { $0.to >= time.upperBound },
+    return ChartSelection.Candidate(
+      timeline: timeline, wasWrong: wrong.contains { $0.part(in: time) != nil },
+      isOpen: wrong.contains { !$0.ends(before: time.upperBound) },
       since: timeline.removalPeriods.compactMap(\.from).min() ?? .max,
       hasFailedCalls: hasFailedCalls(timeline))
   }
 
   /// True if calls to the instance failed, or calls to its service whose instance is unknown.
   func hasFailedCalls(_ timeline: Facts.Timeline) -> Bool {
-    timeline.consumers.contains { !$0.failedCalls.isEmpty }
-      || facts.consumers.contains {
-        $0.callsWithoutInstance[timeline.subject.service ?? ""] != nil
-      }
+    let service = timeline.subject.service ?? ""
+    return timeline.consumers.contains { !$0.failedCalls.isEmpty }
+      || facts.consumers.contains { $0.callsWithoutInstance[service] != nil }
   }
 
   /// The periods in which nodes listed the instance wrongly, or the consumers if the question is about them.
-  private func wronglyListedPeriods(of timeline: Facts.Timeline) -> [(from: Int64, to: Int64)] {
+  private func wronglyListedPeriods(of timeline: Facts.Timeline) -> [Facts.Interval] {
     let asked = facts.askedConsumers
     let consumers = timeline.consumers.filter { asked.contains($0.name) }
-    guard !consumers.isEmpty else {
-      return wording.rows(of: timeline.subject).map { ($0.from, $0.period.to ?? .max) }
-    }
+    if consumers.isEmpty { return wording.rows(of: timeline.subject).map(\.period) }
     let withdrawn = timeline.withdrawnPeriods
-    return consumers.flatMap { $0.stalePeriods(withdrawn, end: wording.lastMoment) }.map {
-      ($0.from, $0.to ?? .max)
-    }
+    return consumers.flatMap { $0.stalePeriods(withdrawn, end: wording.lastMoment) }.map(\.span)
   }
 }

@@ -2,69 +2,68 @@ import Primitives
 
 /// Selects the instances and nodes to draw, putting the most important first and merging similar ones.
 struct ChartSelection {
+  typealias Track = TimelineChart.NodeTrack
+
   /// An instance's timeline with the values by which it is ranked.
-  struct RankedTimeline {
+  struct Candidate {
     var timeline: Facts.Timeline
-    /// How long the instance was listed after its removal or offline, summed over nodes, in ms.
-    var wrong: Int64
+    /// True if the instance was wrongly listed in the time of the chart.
+    var wasWrong: Bool
     /// True if the instance is still wrongly listed at the end of the chart.
     var isOpen: Bool
     /// The time at which the instance was first removed or taken offline.
     var since: Int64
-    var hasFailedCalls = false
+    var hasFailedCalls: Bool
     /// The number of similar instances that are not drawn because this one represents them.
     var alike = 0
+
+    var isAffected: Bool { wasWrong || hasFailedCalls }
   }
 
-  private(set) var shown: [RankedTimeline]
+  private(set) var shown: [Candidate]
   /// The number of instances that are neither drawn nor merged into a drawn one.
   private(set) var leftOut = 0
 
-  init(_ all: [RankedTimeline], maxCount most: Int) {
-    shown = all.sorted { one, other in
-      if one.isOpen != other.isOpen { return one.isOpen }
-      if one.hasFailedCalls != other.hasFailedCalls { return one.hasFailedCalls }
-      if (one.wrong > 0) != (other.wrong > 0) { return one.wrong > 0 }
-      return one.since < other.since
+  init(_ all: [Candidate], maxCount: Int) {
+    shown = all.sorted { left, right in
+      if left.isOpen != right.isOpen { return left.isOpen }
+      if left.hasFailedCalls != right.hasFailedCalls { return left.hasFailedCalls }
+      if left.wasWrong != right.wasWrong { return left.wasWrong }
+      return left.since < right.since
     }
-    guard shown.count > most else { return }
-    let folded = shown.grouped(by: ChartSelection.kind).map { alike in
+    guard shown.count > maxCount else { return }
+    let kinds = shown.grouped(by: Self.kind)
+    leftOut = kinds.dropFirst(maxCount).joined().count
+    shown = kinds.prefix(maxCount).map { alike in
       var first = alike[0]
       first.alike = alike.count - 1
       return first
     }
-    leftOut = folded.dropFirst(most).reduce(0) { $0 + 1 + $1.alike }
-    shown = Array(folded.prefix(most))
   }
 
   /// The key for merging similar instances: their service and the sequence of states on each node.
-  private static func kind(_ one: RankedTimeline) -> [InputText?] {
-    let rows = one.timeline.nodes.map { row in row.listed.map(\.state.word).joined(separator: ",") }
-    let subject = one.timeline.subject
+  private static func kind(_ candidate: Candidate) -> [InputText?] {
+    let states = candidate.timeline.nodes.map { $0.listed.map(\.state.word).joined(separator: ",") }
+    let subject = candidate.timeline.subject
     return [
-      subject.namespace ?? "", subject.group, subject.service,
-      one.isOpen ? "open" : one.wrong > 0 ? "wrong" : "",
-      "\(rows.joined(separator: ";")) \(one.hasFailedCalls)",
+      subject.namespace ?? "", subject.group, subject.service, "\(states.joined(separator: ";"))",
+      "\(candidate.isOpen) \(candidate.isOpen || candidate.wasWrong) \(candidate.hasFailedCalls)",
     ]
   }
 
   /// Merges tracks that have the same states at nearly the same times, except those with an operation marker.
-  static func folded(_ strips: [TimelineChart.NodeTrack], in time: ClosedRange<Int64>)
-    -> [TimelineChart.NodeTrack]
-  {
+  static func folded(_ strips: [Track], in time: ClosedRange<Int64>) -> [Track] {
     strips.enumerated().grouped { place, strip in
       strip.marks.isEmpty ? fingerprint(strip, in: time) : "\(place)"
     }.map { alike in
       var first = alike[0].element
-      first.others = alike.reduce(-1) { $0 + 1 + $1.element.others }
+      first.others = alike.reduce(0) { $0 + $1.element.memberCount } - 1
       return first
     }
   }
 
   /// A coarse fingerprint of a track: its main state in each of 40 time slots, and every fault, however short.
-  static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>)
-    -> String
-  {
+  static func fingerprint(_ strip: Track, in time: ClosedRange<Int64>) -> String {
     let step = max(CivilCalendar.second, (time.upperBound - time.lowerBound) / 40)
     let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {
       "\(TimelineChart.shade($0, $0 + step, strip.bars))"
@@ -75,4 +74,9 @@ struct ChartSelection {
     let activity = strip.activity.map { "\($0.shade) \(($0.from + step / 2) / step)" }
     return (parts + faults + activity).joined(separator: " ")
   }
+}
+
+extension TimelineChart.NodeTrack {
+  /// The number of nodes or consumers that the track stands for.
+  var memberCount: Int { 1 + others }
 }

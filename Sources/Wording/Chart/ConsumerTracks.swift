@@ -1,7 +1,7 @@
 import Primitives
 
 /// Builds the consumers' tracks in a chart.
-struct ConsumerTracks: SectionBuilder {
+struct ConsumerTracks: TrackBuilder {
   /// The maximum number of consumers with a track each; above it, similar consumers share a track.
   private static let maxSeparateConsumers = 4
   /// The maximum number of consumer tracks per instance.
@@ -10,89 +10,71 @@ struct ConsumerTracks: SectionBuilder {
   private static let markerSlots: Int64 = 148
 
   let wording: Wording
+  let time: ClosedRange<Int64>
 
   /// Adds a track for each consumer that listed or called the instance.
-  func addConsumers(
-    of timeline: Facts.Timeline, to row: inout TimelineChart.InstanceRow,
-    in time: ClosedRange<Int64>
-  ) {
+  func addConsumers(of timeline: Facts.Timeline, to row: inout Row) {
     guard !timeline.consumers.isEmpty else { return }
+    let instances = InstanceTracks(wording: wording, time: time)
     let withdrawn = timeline.withdrawnPeriods
     let tracks = timeline.consumers.map { consumer in
       let marks = consumer.failedCalls.filter(time.contains).map { at in
-        let state = consumer.periods.last { $0.from ?? .min <= at }?.state
+        let state = consumer.periods.last { !$0.interval.begins(after: at) }?.state
         return marker(state == .gone ? .failedCallAfterDrop : .failedCall, at: at)
       }
-
-      return TimelineChart.NodeTrack(
-        name: words(consumer.name),
-        bars: InstanceTracks(wording).bars(
-          consumer.periods,
-          wrong: consumer.stalePeriods(withdrawn, end: wording.lastMoment).map {
-            (Facts.Interval(from: $0.from, to: $0.to), .wrong)
-          }, in: time), marks: marks)
+      let stale = consumer.stalePeriods(withdrawn, end: wording.lastMoment)
+      let bars = instances.bars(consumer.periods, wrong: stale.map { ($0.span, .wrong) })
+      return Track(name: words(consumer.name), bars: bars, marks: marks)
     }
-    add(tracks, to: &row, in: time)
+    add(tracks, to: &row)
   }
 
   /// A row for each service of these instances that had failed calls to no known instance.
-  func rowsWithoutInstance(_ timelines: [Facts.Timeline], in time: ClosedRange<Int64>)
-    -> [TimelineChart.InstanceRow]
-  {
+  func rowsWithoutInstance(_ timelines: [Facts.Timeline]) -> [Row] {
     Set(timelines.compactMap(\.subject.service)).sorted().compactMap { service in
-      let tracks = facts.consumers.compactMap { consumer -> TimelineChart.NodeTrack? in
-        let calls = consumer.callsWithoutInstance[service]?.filter(time.contains) ?? []
+      let tracks = facts.consumers.map { consumer in
+        let calls = consumer.callsWithoutInstance[service, default: []].filter(time.contains)
         let marks = calls.map { marker(.failedCall, at: $0) }
-        return marks.isEmpty ? nil : .init(name: words(consumer.name), bars: [], marks: marks)
-      }
-      var row = TimelineChart.InstanceRow(
+        return Track(name: words(consumer.name), bars: [], marks: marks)
+      }.filter { !$0.marks.isEmpty }
+      guard !tracks.isEmpty else { return nil }
+      var row = Row(
         address: words.text(WordingConsumer.noAddress), service: words.text(service), strips: [])
-      add(tracks, to: &row, in: time)
-      return tracks.isEmpty ? nil : row
+      add(tracks, to: &row)
+      return row
     }
   }
 
   /// Tracks for the lost connections to Nacos during which a consumer still listed or called one of these instances.
-  func disconnectionTracks(_ timelines: [Facts.Timeline], in time: ClosedRange<Int64>)
-    -> [TimelineChart.NodeTrack]
-  {
-    var stale: [InputText: [Facts.Timeline.StalePeriod]] = [:]
+  func disconnectionTracks(_ timelines: [Facts.Timeline]) -> [Track] {
+    var stale: [InputText: [Facts.Interval]] = [:]
     for timeline in timelines where !timeline.consumers.isEmpty {
       let withdrawn = timeline.withdrawnPeriods
       for consumer in timeline.consumers {
         stale[consumer.name, default: []] +=
-          consumer.stalePeriods(withdrawn, end: wording.lastMoment)
-          + consumer.failedCalls.map { Facts.Timeline.StalePeriod(from: $0, to: $0) }
+          consumer.stalePeriods(withdrawn, end: wording.lastMoment).map(\.span)
+          + consumer.failedCalls.map { Facts.Interval(at: $0) }
       }
     }
     let label = words(WordingConsumer.disconnected)
-    let tracks = facts.consumers.compactMap { consumer -> TimelineChart.NodeTrack? in
-      let bars = consumer.disconnections.compactMap { period -> TimelineChart.Bar? in
-        let from = max(period.from ?? .min, time.lowerBound)
-        let to = min(period.to ?? .max, time.upperBound)
-        guard to - from > Facts.Timeline.usualDelayMs,
-          stale[consumer.name]?.contains(where: { $0.from < to && $0.to ?? .max > from }) == true
+    let tracks = facts.consumers.map { consumer in
+      let bars = consumer.disconnections.compactMap { period -> Bar? in
+        guard let part = period.part(in: time), part.durationMs > Facts.Timeline.usualDelayMs,
+          stale[consumer.name, default: []].contains(where: { $0.reaches(into: part) })
         else { return nil }
-        return TimelineChart.Bar(
-          from: from, to: to, shade: .disturbed, label: label,
-          tooltip: "\(label)\(words.comma)\(wording.interval(period))")
+        return faultBar(label, part: part, of: period)
       }
-      return bars.isEmpty ? nil : .init(name: words(consumer.name), bars: bars, isConsumer: true)
-    }
+      return Track(name: words(consumer.name), bars: bars, isConsumer: true)
+    }.filter { !$0.bars.isEmpty }
     return Array(ChartSelection.folded(tracks, in: time).prefix(Self.maxConsumerTracks))
   }
 
-  private func marker(_ sign: TimelineChart.MarkerSymbol, at: Int64)
-    -> TimelineChart.OperationMarker
-  {
+  private func marker(_ sign: TimelineChart.MarkerSymbol, at: Int64) -> Marker {
     .init(at: at, sign: sign, tooltip: "\(clock.second(at)) \(words(sign))")
   }
 
   /// Appends the tracks, merging similar ones if there are many; a consumer that was asked about keeps its own.
-  private func add(
-    _ tracks: [TimelineChart.NodeTrack], to row: inout TimelineChart.InstanceRow,
-    in time: ClosedRange<Int64>
-  ) {
+  private func add(_ tracks: [Track], to row: inout Row) {
     let asked = facts.askedConsumers.map { words.text($0) }
     let groups = tracks.grouped { track -> [String] in
       let name = track.name.plainText

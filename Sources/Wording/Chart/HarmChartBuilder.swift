@@ -30,7 +30,8 @@ package struct HarmChartBuilder: SectionBuilder {
     let changes: [(at: Int64, step: Int)] = harm.instances.flatMap(\.mergingOverlaps).flatMap {
       [(at: $0.from, step: 1), (at: max($0.to, $0.from + 1), step: -1)]
     }.sorted(by: <)
-    var (remaining, count) = (changes[...], 0)
+    var remaining = changes[...]
+    var count = 0
     var runs: [(from: Int64, to: Int64, peak: Int)] = []
     for from in stride(from: time.lowerBound, through: time.upperBound, by: Int64.Stride(slotMs)) {
       var peak = count
@@ -41,16 +42,13 @@ package struct HarmChartBuilder: SectionBuilder {
       runs.append((runs.last?.peak == peak ? runs.removeLast().from : from, from + slotMs, peak))
     }
     let bars = runs.filter { $0.peak > 0 }.map { from, to, peak in
-      let tooltip =
-        clock.span(Facts.Interval(from: from, to: to)) + words.colon
-        + words(WordingHarm.instances(count: peak))
+      let span = clock.span(Facts.Interval(from: from, to: to))
+      let tooltip = span + words.colon + words(WordingHarm.instances(count: peak))
       return (TimelineChart.Bar(from: from, to: to, shade: .init(kind), tooltip: tooltip), peak)
     }
     let most = runs.map(\.peak).max() ?? 0
-    return HarmChart.Histogram(
-      title: words(
-        kind == .stale ? WordingPage.staleCount(count: most) : .missingCount(count: most)),
-      bars: bars)
+    let title: WordingPage = kind == .stale ? .staleCount(count: most) : .missingCount(count: most)
+    return HarmChart.Histogram(title: words(title), bars: bars)
   }
 
   private func track(of service: Harm, slotMs: Int64) -> TimelineChart.NodeTrack {

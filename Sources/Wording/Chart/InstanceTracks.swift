@@ -1,95 +1,91 @@
 import Primitives
 
 /// Builds an instance's row in a chart, with a track for each node.
-struct InstanceTracks: SectionBuilder {
+struct InstanceTracks: TrackBuilder {
   let wording: Wording
+  let time: ClosedRange<Int64>
 
-  func row(
-    _ timeline: Facts.Timeline, alike: Int, in time: ClosedRange<Int64>
-  ) -> TimelineChart.InstanceRow {
-    let done = facts.operations.indices.filter {
-      facts.operations[$0].subject.ip == timeline.subject.ip
-        || !facts.operations[$0].candidates.isEmpty
-    }.map { facts.operations[$0] }
-    var strips = timeline.nodes.map { row in
-      TimelineChart.NodeTrack(
-        name: words(row.node),
-        bars: bars(
-          row.periods,
-          wrong: wording.rows(of: timeline.subject).filter { $0.node == row.node }.map {
-            ($0.period, .init($0.kind))
-          }, in: time),
-        marks: marks(done, of: timeline.subject, on: row.node, in: time))
+  func row(_ timeline: Facts.Timeline, alike: Int) -> Row {
+    let subject = timeline.subject
+    let operations = facts.operations.borrowed.filter { operation in
+      operation.subject.ip == subject.ip || !operation.candidates.isEmpty
+    }
+    let listings = wording.rows(of: subject)
+    var strips = timeline.nodes.map { history in
+      let wrong = listings.filter { $0.node == history.node }
+      return Track(
+        name: words(history.node),
+        bars: bars(history.periods, wrong: wrong.map { ($0.period, .init($0.kind)) }),
+        marks: marks(operations, of: subject, on: history.node))
     }
     if strips.count > ChartBuilder.maxSeparateNodes {
       strips = ChartSelection.folded(strips, in: time)
     }
-    var row = TimelineChart.InstanceRow(
-      address: words.redactor(timeline.subject.address ?? "?"),
-      service: words.redactor(timeline.subject.service ?? ""),
-      strips: strips, alike: alike)
-    ConsumerTracks(wording).addConsumers(of: timeline, to: &row, in: time)
+    var row = Row(
+      address: words.redactor(subject.address ?? "?"),
+      service: words.redactor(subject.service ?? ""), strips: strips, alike: alike)
+    ConsumerTracks(wording: wording, time: time).addConsumers(of: timeline, to: &row)
     return row
   }
 
   func bars(
     _ periods: [Facts.Timeline.VisibilityPeriod],
-    wrong: [(period: Facts.Interval, shade: TimelineChart.BarStyle)], in time: ClosedRange<Int64>
-  ) -> [TimelineChart.Bar] {
-    var bars: [TimelineChart.Bar] = []
-    func add(
-      _ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Facts.Timeline.Doubt?
-    ) {
-      let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))
-      guard to > from else { return }
-      var begin = from
-      if let last = bars.last, last.shade == shade, last.to == from {
-        begin = bars.removeLast().from
+    wrong: [(period: Facts.Interval, shade: TimelineChart.BarStyle)]
+  ) -> [Bar] {
+    var bars: [Bar] = []
+    func add(from: Int64, to: Int64, _ shade: TimelineChart.BarStyle, note: RichText = "") {
+      guard var part = Facts.Interval(from: from, to: to).part(in: time) else { return }
+      if let last = bars.last, last.shade == shade, last.to == part.from {
+        part.from = bars.removeLast().from
       }
-      let why = reason.map { " (\(wording.localized($0)))" as RichText } ?? RichText()
-      let span: RichText = "\(clock.second(begin)) – \(clock.second(to))"
-      bars.append(
-        TimelineChart.Bar(
-          from: begin, to: to, shade: shade, tooltip: words(shade) + why + words.comma + span))
+      let span: RichText = "\(clock.second(part.start)) – \(clock.second(part.end))"
+      let tooltip = words(shade) + note + words.comma + span
+      bars.append(Bar(from: part.start, to: part.end, shade: shade, tooltip: tooltip))
     }
     for stretch in periods {
-      var from = stretch.from ?? .min
-      let to = stretch.to ?? .max
+      var rest = stretch.interval
+      let doubt = stretch.reason.map { " (\(wording.localized($0)))" as RichText } ?? RichText()
       let shade: TimelineChart.BarStyle =
         switch stretch.state {
         case .gone, .offline: .hidden
         case .unknown: .unknown
         case .shown: .shown
         }
-      for part in wrong where part.period.from ?? .min < to && part.period.to ?? .max > from {
-        let (begin, end) = (max(part.period.from ?? from, from), min(part.period.to ?? to, to))
-        add(from, begin, shade, stretch.reason)
-        add(begin, end, part.shade, nil)
-        from = end
+      for (period, wrongShade) in wrong where period.reaches(into: rest) {
+        let begin = max(period.lowerBound, rest.lowerBound)
+        let end = min(period.upperBound, rest.upperBound)
+        add(from: rest.lowerBound, to: begin, shade, note: doubt)
+        add(from: begin, to: end, wrongShade)
+        rest.from = end
       }
-      add(from, to, shade, stretch.reason)
+      add(from: rest.lowerBound, to: rest.upperBound, shade, note: doubt)
     }
     return bars
   }
 
   /// Chart markers for the operations on the subject that this node received.
-  private func marks(
-    _ operations: [Facts.Operation], of subject: Facts.Subject, on node: InputText,
-    in time: ClosedRange<Int64>
-  ) -> [TimelineChart.OperationMarker] {
+  private func marks(_ operations: [Facts.Operation], of subject: Facts.Subject, on node: InputText)
+    -> [Marker]
+  {
     operations.compactMap { operation in
-      let asked = operation.requestedAt ?? operation.executedAt
-      let (kind, about, _) = operation.guess
-      guard let asked, asked.node == node, about.isSame(as: subject),
-        let from = asked.interval.from ?? asked.interval.to
+      guard let entry = operation.firstSeen, entry.node == node,
+        operation.guess.subject.isSame(as: subject), let sign = sign(of: operation),
+        let from = entry.interval.from ?? entry.interval.to
       else { return nil }
-      let at = (from + (asked.interval.to ?? from)) / 2
-      let hides = [.offline, .delete, .deregister].contains(kind)
-      guard hides || kind == .online, time.contains(at) else { return nil }
-      let hasFailed = operation.status ?? 200 >= 400
-      return TimelineChart.OperationMarker(
-        at: at, sign: hasFailed ? .failed : hides ? .takenAway : .broughtBack,
+      let at = (from + (entry.interval.to ?? from)) / 2
+      guard time.contains(at) else { return nil }
+      return Marker(
+        at: at, sign: operation.wasRejected ? .failed : sign,
         tooltip: "\(clock.second(at)) \(OperationWording(wording).describe(operation))")
+    }
+  }
+
+  /// Nil for an operation that changes no visibility.
+  private func sign(of operation: Facts.Operation) -> TimelineChart.MarkerSymbol? {
+    switch operation.guess.kind {
+    case .offline, .delete, .deregister: .takenAway
+    case .online: .broughtBack
+    default: nil
     }
   }
 }

@@ -33,18 +33,17 @@ struct FailedCallsWording {
   private var history: [WordingCalls] {
     if details.hasEmptyList { return emptyList }
     guard duration(of: .stillRegistered) != nil else { return [removal] + delays }
-    return [
+    let stayed: WordingCalls =
       hasServerLogs ? .neverDropped(what: what) : .stayedInList(consumer: consumer, what: what)
-    ]
-      + (details.othersFailed == false ? [.onlyThisConsumer] : [])
+    return details.othersFailed == false ? [stayed, .onlyThisConsumer] : [stayed]
   }
 
   private var emptyList: [WordingCalls] {
-    let empty: WordingCalls? = calls.droppedAt.map {
-      .listEmpty(consumer: consumer, time: clock.second($0))
-    }
-    return [empty ?? .noAddress(consumer: consumer)]
-      + (duration(of: .balancerCache).map { [.emptyCache(duration: $0)] } ?? [])
+    let empty: WordingCalls =
+      calls.droppedAt.map { .listEmpty(consumer: consumer, time: clock.second($0)) }
+      ?? .noAddress(consumer: consumer)
+    guard let cached = duration(of: .balancerCache) else { return [empty] }
+    return [empty, .emptyCache(duration: cached)]
   }
 
   /// A clause on when the provider stopped or, if no log shows that, on how the calls failed.
@@ -90,11 +89,13 @@ struct FailedCallsWording {
       default: nil
       }
     }
-    let cache = duration(of: .balancerCache).map { duration -> WordingCalls in
-      waits.popLast().map { .alsoCached(duration: duration, what: $0) }
-        ?? .cached(consumer: consumer, duration: duration)
+    guard let duration = duration(of: .balancerCache) else {
+      return waits.map { .withStop(what: $0) }
     }
-    return waits.map { .withStop(what: $0) } + [cache].compactMap(\.self)
+    let cache: WordingCalls =
+      waits.popLast().map { .alsoCached(duration: duration, what: $0) }
+      ?? .cached(consumer: consumer, duration: duration)
+    return waits.map { .withStop(what: $0) } + [cache]
   }
 
   /// The sentences on what the logs leave open, and which log would settle it.

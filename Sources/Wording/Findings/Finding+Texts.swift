@@ -3,16 +3,19 @@ package import Primitives
 extension Facts.Finding {
   /// The texts, which are made on each call; a stored report has its own.
   package var texts: ProblemTexts {
-    let all: ProblemTexts =
-      switch origin {
-      case .rule: wording?.texts ?? ProblemTexts()
-      case .failedCalls(let details):
-        calls.map { FailedCallsWording(calls: $0, details: details).texts } ?? ProblemTexts()
-      case .nodeProblem(let problem): problem.texts
-      case .issue(let issue): ProblemTexts(title: issue.text, advice: issue.advice)
-      case .none, .stored: ProblemTexts()
-      }
+    guard let all = allTexts else { return ProblemTexts() }
     return isBrief ? ProblemTexts(title: all.title) : all
+  }
+
+  private var allTexts: ProblemTexts? {
+    switch origin {
+    case .rule: wording?.texts
+    case .failedCalls(let details):
+      calls.map { FailedCallsWording(calls: $0, details: details).texts }
+    case .nodeProblem(let problem): problem.texts
+    case .issue(let issue): ProblemTexts(title: issue.text, advice: issue.advice)
+    case .none, .stored: nil
+    }
   }
 
   package var title: Message { wording?.title ?? texts.title }
@@ -94,14 +97,12 @@ private struct FindingWording {
     if let risk = details.risk {
       return steps.map { ([$0] + risk.bugs.flatMap(\.caveats)).paragraph }
     }
+    let affected = NameList(finding.nodes.affected)
     return switch details.extraCopy {
     case nil: steps
     case .expires: [WordingRegistry.deadCopy.message]
     case .needsRestart:
-      steps + [
-        AdviceFormatter.safe(
-          WordingRegistry.restartRemoves(affected: NameList(finding.nodes.affected)))
-      ]
+      steps + [AdviceFormatter.safe(WordingRegistry.restartRemoves(affected: affected))]
     }
   }
 
@@ -135,11 +136,7 @@ extension Facts.Subject {
   var described: Message { label(address: address)?.message ?? WordingNote.unnamedInstance.message }
 }
 
-extension Facts.Cause.Reason: MessageArgument {
-  package var message: Message {
-    because.message(
-      aside: node.map { WordingNote.aside(what: $0).message } ?? Message(),
-      ms: RoundedDuration(number),
-      n: number, node: node ?? "–")
-  }
+extension WordingRemoval {
+  /// The participle for a request that ended a listing, such as "taken offline".
+  init(_ kind: Operation.Kind?) { self = kind.flatMap { Self(rawValue: $0.rawValue) } ?? .unknown }
 }

@@ -2,31 +2,32 @@ import Primitives
 
 // What could not be read or checked, and what a few lines mean.
 extension Facts.InputProblem {
-  package var message: Message {
+  package var message: Message { says.message }
+
+  private var says: any MessageArgument {
     switch reason {
-    case .error(let text), .doubt(let text): return text.message
+    case .error(let text), .doubt(let text): text
     case .unrecognised(let bytes, let lines, let firstLine):
-      let first = firstLine.map { WordingNotice.firstLine(shape: $0).message } ?? Message()
-      return WordingNotice.unrecognised(bytes: bytes, first: first, lines: lines).message
-    case .binary(let bytes): return WordingNotice.binary(bytes: bytes).message
-    case .unused: return WordingNotice.unused.message
-    case .cut(let bytes, let records):
-      return WordingNotice.cut(bytes: bytes, records: records).message
-    case .crowded(let most, let records):
-      return WordingNotice.crowded(most: most, records: records).message
+      WordingNotice.unrecognised(
+        bytes: bytes,
+        first: firstLine.map { WordingNotice.firstLine(shape: $0).message } ?? Message(),
+        lines: lines)
+    case .binary(let bytes): WordingNotice.binary(bytes: bytes)
+    case .unused: WordingNotice.unused
+    case .cut(let bytes, let records): WordingNotice.cut(bytes: bytes, records: records)
+    case .crowded(let most, let records): WordingNotice.crowded(most: most, records: records)
     case .notUnderstood(let records, let unknown):
-      return WordingNotice.notUnderstood(records: records, unknown: unknown).message
-    case .unreadTimestamps: return WordingNotice.unreadTimestamps.message
-    case .mixedNodes: return WordingNotice.mixedNodes.message
-    case .fullTable(let table): return table.notice.message
-    case .unreadablePods: return WordingPod.unreadable.message
-    case .unreadableAnswers: return WordingRegistry.unreadable.message
-    case .outdatedAnswers: return WordingRegistry.outdated.message
-    case .noMember: return WordingRegistry.noMember.message
-    case .tooManyNodes(let most): return WordingList.tooManyNodes(count: most).message
+      WordingNotice.notUnderstood(records: records, unknown: unknown)
+    case .unreadTimestamps: WordingNotice.unreadTimestamps
+    case .mixedNodes: WordingNotice.mixedNodes
+    case .fullTable(let table): table.notice
+    case .unreadablePods: WordingPod.unreadable
+    case .unreadableAnswers: WordingRegistry.unreadable
+    case .outdatedAnswers: WordingRegistry.outdated
+    case .noMember: WordingRegistry.noMember
+    case .tooManyNodes(let most): WordingList.tooManyNodes(count: most)
     case .response(let fault, let node, let request):
-      return WordingList.askAgain(command: request.command, reason: fault.message(node: node))
-        .message
+      WordingList.askAgain(command: request.command, reason: fault.message(node: node))
     }
   }
 }
@@ -63,34 +64,35 @@ extension Facts.PatternSummary {
       names("size").map { $0 == "0" ? WordingValue.empty : WordingValue.size(sizes: $0) },
     ].compactMap { $0?.message }
     guard !parts.isEmpty else { return definition.says.message }
-    return WordingScope.withValues(
-      says: definition.says, values: parts.joined(separator: Bilingual(", ", "，"))
-    ).message
+    let list = parts.joined(separator: Bilingual(", ", "，"))
+    return WordingScope.withValues(says: definition.says, values: list).message
   }
 }
 
 extension Facts {
   /// The conclusions from the heartbeats and syncs in a few lines.
   var readings: [Message] { traffic.flatMap { $0.sentences + $0.otherSeries }.map(\.message) }
+
+  /// Why the answers to a `nacos://` source do not cover every member, for a check that found `lacksAnswers`.
+  var missingAnswers: Message? {
+    guard let registry else { return nil }
+    if registry.members.isEmpty { return WordingRegistry.noMembers.message }
+    return WordingRegistry.noAnswer(names: NameList(registry.silentNodes)).message
+  }
 }
 
 extension TrafficSeries {
   /// The subject, the rhythm, the other end, the consequence, and where to look next.
   fileprivate var sentences: [WordingTraffic] {
-    let (subject, rhythm) = (InputText(subject), rhythmText)
+    let subject = InputText(subject)
+    let rhythm = rhythmText
+    let lastBeat = oldBeatAgeMs.map { WordingTraffic.oldBeat(age: RoundedDuration($0)) }
     let ends: [WordingTraffic] = peers.isEmpty ? [] : [.otherEnd(peers: abbreviated(peers))]
     return switch kind {
-    case .beat:
-      [
-        .beat(rhythm: rhythm, subject: subject),
-        peers.isEmpty ? .findSender : .sender(peers: abbreviated(peers)),
-      ]
+    case .beat where peers.isEmpty: [.beat(rhythm: rhythm, subject: subject), .findSender]
+    case .beat: [.beat(rhythm: rhythm, subject: subject), .sender(peers: abbreviated(peers))]
     case .restored: [.restored(rhythm: rhythm, subject: subject), .findSender]
-    case .unhealthy:
-      [
-        .unhealthy(rhythm: rhythm, subject: subject),
-        oldBeatAgeMs.map { .oldBeat(age: RoundedDuration($0)) } ?? .findBeats,
-      ]
+    case .unhealthy: [.unhealthy(rhythm: rhythm, subject: subject), lastBeat ?? .findBeats]
     case .differs: [.differs(rhythm: rhythm, subject: subject)] + ends + [.findChange]
     case .deleted: [.deleted(rhythm: rhythm, subject: subject), .findOwner]
     case .received: [.received(rhythm: rhythm, subject: subject), .findOwner]

@@ -17,9 +17,7 @@ package struct ProblemTexts {
     self.advice = advice
     self.ongoingTitle = ongoingTitle
   }
-}
 
-extension ProblemTexts {
   /// The title for messages that show no text; for failed calls it also says where the time went.
   package func headline(of finding: Facts.Finding) -> Message {
     guard finding.calls != nil, !text.isEmpty else { return title }

@@ -2,27 +2,24 @@ package import Primitives
 
 extension Facts.UnresolvedIssue {
   /// What is wrong, on the nodes that the issue has now.
-  package var text: Message {
+  package var text: Message { says.message }
+
+  private var says: any MessageArgument {
     switch observation {
     case .logs(let details): text(details).worded(isStandalone: details.isStandalone)
     case .listedBySome(let others, isOffline: true):
       WordingList.offlineOnSome(nodes: NameList(nodes), others: NameList(others), subject: instance)
-        .message
     case .listedBySome(let others, isOffline: false):
       WordingList.listedBySome(nodes: NameList(nodes), others: NameList(others), subject: instance)
-        .message
     case .healthDiffers(let nodes, let others):
       WordingList.healthDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance)
-        .message
     case .weightDiffers(let nodes, let others):
       WordingList.weightDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance)
-        .message
-    case .protected:
-      WordingList.protected(nodes: NameList(nodes), subject: subject.service ?? "?").message
+    case .protected: WordingList.protected(nodes: NameList(nodes), subject: service)
     case .unconfirmedWrite(let isAnswered, mayReturn: true):
-      WordingList.deleteAccepted(answer: Self.answer(isAnswered), subject: instance).message
+      WordingList.deleteAccepted(answer: Self.answer(isAnswered), subject: instance)
     case .unconfirmedWrite(let isAnswered, mayReturn: false):
-      WordingList.writeAccepted(answer: Self.answer(isAnswered), subject: instance).message
+      WordingList.writeAccepted(answer: Self.answer(isAnswered), subject: instance)
     case .answers(let difference): difference.title
     case .stored: Message()
     }
@@ -45,6 +42,7 @@ extension Facts.UnresolvedIssue {
     }
   }
 
+  private var service: InputText { subject.service ?? "?" }
   private var instance: Message {
     subject.address == nil ? WordingList.someInstance.message : subject.described
   }
@@ -62,8 +60,7 @@ extension Facts.UnresolvedIssue {
       candidates: details.candidates.map(\.described).joined(separator: Bilingual(", ")),
       failed: details.failedNode?.message ?? WordingTask.someNode.message, from: details.namespace,
       hidden: details.hiddenCount, node: details.node ?? "–", nodes: nodeNames,
-      removal: WordingRemoval(details.request), service: subject.service ?? "?",
-      status: details.status,
+      removal: WordingRemoval(details.request), service: service, status: details.status,
       subject: details.loggedSubject.described, to: details.newNamespace, who: details.sender ?? "–"
     )
   }
@@ -71,8 +68,8 @@ extension Facts.UnresolvedIssue {
   private func advice(_ remedy: Remedy) -> [Message] {
     let names = NameList(remedy.names)
     var step = AdviceFormatter.safe(
-      remedy.step.message(
-        blocked: names, from: names, nodes: nodeNames, through: names, who: names))
+      remedy.step.message(blocked: names, from: names, nodes: nodeNames, through: names, who: names)
+    )
     if case .logs(let details) = observation {
       step = step.worded(isStandalone: details.isStandalone)
     }
@@ -80,9 +77,8 @@ extension Facts.UnresolvedIssue {
       step = [step, WordingTask.connectionExpires(time: expiry.second).message].paragraph
     }
     if !remedy.blockedNodes.isEmpty {
-      step =
-        [AdviceFormatter.safe(WordingTask.fixFirst(blocked: NameList(remedy.blockedNodes))), step]
-        .paragraph
+      let first = WordingTask.fixFirst(blocked: NameList(remedy.blockedNodes))
+      step = [AdviceFormatter.safe(first), step].paragraph
     }
     if let instance = remedy.instance {
       step = [step, AdviceFormatter.safe(WordingTask.onlineOne(instance: instance))].paragraph

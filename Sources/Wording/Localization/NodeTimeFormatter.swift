@@ -10,8 +10,8 @@ package struct NodeTimeFormatter: Sendable {
   /// The time zone label, such as `+08:00` or `UTC`; nil if the zone is unknown and times are shown as logged.
   package var zone: RichText? {
     guard !clock.zoneNames.isEmpty else { return "UTC" }
-    return clock.isAssumed
-      ? nil : clock.zoneNames.map { "\($0)" as RichText }.joined(separator: ", ")
+    if clock.isAssumed { return nil }
+    return clock.zoneNames.map { "\($0)" as RichText }.joined(separator: ", ")
   }
 
   /// Formats a time as `07:12:58.301`, with a `Z` suffix if UTC is used because the nodes share no time zone.
@@ -32,6 +32,9 @@ package struct NodeTimeFormatter: Sendable {
     RichText(own: clock.isOneDay ? time(at) : dateAndTime(at))
   }
 
+  /// Formats a time as `07:12:58`.
+  func timeOfDay(_ at: Int64) -> RichText { RichText(own: String(time(at).prefix(8))) }
+
   /// True if the value is a real time of day, not a placeholder for a line without a timestamp.
   package func isKnown(_ at: Int64) -> Bool { TimeFormatter.time(at) != "–" }
 
@@ -45,18 +48,13 @@ package struct NodeTimeFormatter: Sendable {
   ///
   /// The end has a date if it is on another day.
   package func span(_ interval: Facts.Interval) -> RichText {
-    let from = interval.from.map { second($0) } ?? "–"
-    guard let to = interval.to, to - (interval.from ?? to) >= CivilCalendar.second else {
-      return from
-    }
+    guard let from = interval.from else { return "–" }
+    guard let to = interval.to, to - from >= CivilCalendar.second else { return second(from) }
     // Without the ellipsis, an undated end would seem to be on the start's day.
-    if SyntheticTime.isTimeOfDay(to),
-      (interval.from ?? to) / CivilCalendar.day != to / CivilCalendar.day
-    {
-      return "\(from) – … \(second(to))"
+    if SyntheticTime.isTimeOfDay(to), from / CivilCalendar.day != to / CivilCalendar.day {
+      return "\(second(from)) – … \(second(to))"
     }
-    let isSame = clock.isSameDay(to, interval.from ?? to)
-    return "\(from) – \(isSame ? RichText(own: String(time(to).prefix(8))) : second(to))"
+    return "\(second(from)) – \(clock.isSameDay(to, from) ? timeOfDay(to) : second(to))"
   }
 
   /// Formats a range as `07:12:45.100 – 07:13:50.002`; the end has a date only if it is on another day.
@@ -67,7 +65,8 @@ package struct NodeTimeFormatter: Sendable {
 
   /// Formats a range as `2026-11-23 07:11 – 07:15`; the end has a date only if it is on another day.
   package func minutes(_ from: Int64, _ to: Int64) -> RichText {
-    let (first, last) = (dateAndTime(from).prefix(16), dateAndTime(to).prefix(16))
+    let first = dateAndTime(from).prefix(16)
+    let last = dateAndTime(to).prefix(16)
     guard isKnown(to), first != last else { return RichText(own: String(first)) }
     return RichText(own: "\(first) – \(last.dropFirst(clock.isSameDay(from, to) ? 11 : 0))")
   }
@@ -88,9 +87,8 @@ package struct NodeTimeFormatter: Sendable {
       let text = dateAndTime(at)
       // `07:12:30`, `07:12`, `11-23 07:12`.
       let time = text.suffix(12).prefix(step % 60_000 == 0 ? 5 : 8)
-      return AxisTick(
-        at: at, label: RichText(own: isOneDay ? "\(time)" : "\(text.dropFirst(5).prefix(6))\(time)")
-      )
+      let label = isOneDay ? time : text.dropFirst(5).prefix(6) + time
+      return AxisTick(at: at, label: RichText(own: String(label)))
     }
   }
 }

@@ -18,9 +18,8 @@ struct DropWording: SectionBuilder {
     case .noneBack: words(WordingAnswer.noneBack)
     // The report has the histories of only some instances. One whose heartbeats stopped is not expected back,
     // and without `--all` the hint would push out facts.
-    case .unknown:
-      !wording.options.showsAll || alike[0].matches(.instanceExpired)
-        ? RichText() : words(WordingAnswer.askIfBack(count: dropped.count))
+    case .unknown where !wording.options.showsAll || alike[0].matches(.instanceExpired): RichText()
+    case .unknown: words(WordingAnswer.askIfBack(count: dropped.count))
     }
   }
 
@@ -37,7 +36,8 @@ struct DropWording: SectionBuilder {
     func counted(_ subjects: [Facts.Subject]) -> Counted {
       Counted(words(drops.number(subjects.count)), subjects.count)
     }
-    let (services, instances) = (drops.emptyServices, drops.ongoing)
+    let services = drops.emptyServices
+    let instances = drops.ongoing
     var sentences: [RichText] = []
     if services.count == 1, !drops.isUndercounted {
       sentences.append(words(WordingDrops.isEmpty(name: names(of: services))))
@@ -54,15 +54,12 @@ struct DropWording: SectionBuilder {
 
   /// A sentence on the instances that did not come back; empty if there are none.
   func lost(_ drops: Drops) -> RichText {
-    drops.lost.isEmpty
-      ? RichText() : words(WordingDrops.lost(count: drops.lost.count, names: names(of: drops.lost)))
+    guard !drops.lost.isEmpty else { return RichText() }
+    return words(WordingDrops.lost(count: drops.lost.count, names: names(of: drops.lost)))
   }
 
   private func names(of subjects: [Facts.Subject]) -> RichText {
-    let names = subjects.enumerated().map {
-      $0 < Wording.maxNames ? wording.subject($1.short) : RichText()
-    }
-    return wording.abbreviatedList(names, Wording.maxNames, separator: words.listComma)
+    wording.firstFew(subjects) { wording.subject($0.short) }
   }
 }
 

@@ -32,12 +32,7 @@ package struct MemberTable: SectionBuilder {
   /// A line such as "3 members, all UP · raft leader node1, term 2 · 14 connections".
   var line: RichText {
     let members = facts.members
-    let areUp = members.allSatisfy {
-      !$0.seenAs.isEmpty && $0.seenAs.allSatisfy { $0.state == .up }
-    }
-    let count: WordingMembers =
-      areUp ? .allUp(count: members.count) : .noneMissed(count: members.count)
-    var parts = [words(members.count == 1 ? .single : count)]
+    var parts = [words(headcount)]
     if let leader = members.first(where: { $0.role == .leader }), let term = leader.term {
       parts.append(words(WordingMembers.leaderIs(node: leader.node, term: term)))
     }
@@ -48,6 +43,15 @@ package struct MemberTable: SectionBuilder {
       words(WordingMembers.longestStall(node: $0.node, time: RoundedDuration($0.durationMs)))
     }
     return parts.joined(separator: " · ")
+  }
+
+  private var headcount: WordingMembers {
+    let count = facts.members.count
+    if count == 1 { return .single }
+    let areUp = facts.members.allSatisfy { member in
+      !member.seenAs.isEmpty && member.seenAs.allSatisfy { $0.state == .up }
+    }
+    return areUp ? .allUp(count: count) : .noneMissed(count: count)
   }
 
   /// The nodes that stalled recently, the longest stall first.
@@ -68,15 +72,13 @@ package struct MemberTable: SectionBuilder {
     let groups = member.seenAs.grouped(by: \.state)
     var parts = groups.map { group -> RichText in
       let state = group[0].state
-      let name: RichText =
+      var text: RichText =
         switch state {
         case nil: words(WordingMembers.unlisted)
         case .unknown: words(WordingMembers.notMissed)
         case let state?: RichText(own: state.rawValue)
         }
-      let text =
-        groups.count == 1
-        ? name : name + words.colon + wording.abbreviatedNodes(group.map(\.observer))
+      if groups.count > 1 { text += words.colon + wording.abbreviatedNodes(group.map(\.observer)) }
       return .toned(text, state?.isMissed == false ? nil : .critical)
     }
     if member.isSilent { parts.append(.toned(words(WordingMembers.noAnswer), .critical)) }
@@ -86,7 +88,7 @@ package struct MemberTable: SectionBuilder {
   private func role(_ member: Facts.Member) -> RichText? {
     guard let role = member.role else { return nil }
     let name = RichText.toned(words(role), role == .leader || role == .follower ? nil : .critical)
-    return member.term.map { words(WordingMembers.withTerm(role: name, term: $0)) }
-      ?? name
+    guard let term = member.term else { return name }
+    return words(WordingMembers.withTerm(role: name, term: term))
   }
 }

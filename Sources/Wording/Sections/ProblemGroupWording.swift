@@ -6,13 +6,13 @@ struct ProblemGroupWording: SectionBuilder {
 
   /// The group's title, with the numbers of nodes and repetitions if it is summarised.
   func title(_ problems: NodeProblemGroup) -> RichText {
-    let count = problems.names.count
     guard problems.isFolded else { return wording.localized(problems.first.title) }
+    let count = problems.names.count
+    let isOfOneNode = count == 1
     let title =
-      count == 1
-      ? wording.localized(problems.first.title)
-      : words(problems.first.texts(forNodes: count).title)
-    let times = count == 1 ? problems.all.map { [$0] } : problems.times
+      isOfOneNode
+      ? wording.localized(problems.first.title) : words(problems.first.texts(forNodes: count).title)
+    let times = isOfOneNode ? problems.all.map { [$0] } : problems.times
     guard times.count > 1, let last = times.last else { return title }
     let time = wording.period(last.interval, isOver: problems.first.isOver)
     return title + words(WordingAnswer.again(count: times.count, time: time))
@@ -32,15 +32,11 @@ struct ProblemGroupWording: SectionBuilder {
   /// One sentence per set of nodes with missing instances, naming the services, or the instance if it is the only one.
   func lacking(_ problem: Facts.NodeProblem) -> [RichText] {
     problem.missingInstances.grouped(by: \.nodes).map { group in
-      let names = group.map(\.subject).grouped(by: \.serviceOnly).map { instances in
+      let names = wording.firstFew(group.map(\.subject).grouped(by: \.serviceOnly)) { instances in
         wording.subject(instances.count == 1 ? instances[0].short : instances[0].serviceOnly)
       }
-      return words(
-        WordingAnswer.lacking(
-          count: group.count,
-          names: wording.abbreviatedList(
-            names, Wording.maxNames, separator: words.listComma),
-          nodes: wording.abbreviatedList(group[0].nodes, NodeProblemGroup.manyNodes)))
+      let nodes = wording.abbreviatedList(group[0].nodes, NodeProblemGroup.manyNodes)
+      return words(WordingAnswer.lacking(count: group.count, names: names, nodes: nodes))
     }
   }
 }

@@ -12,16 +12,14 @@ package struct ReachTable: SectionBuilder {
     else { return nil }
     let reach = problem.reach
     let nodes = reach.map(\.from).distinct
-    return Table(
-      head: [words(WordingReach.corner)] + nodes.map { words($0) },
-      rows: nodes.map { from in
-        [words(from)]
-          + nodes.map { to in
-            reach.first { $0.from == from && $0.to == to }.map {
-              cell($0, isOfRaft: problem.cause == .raftPort)
-            } ?? "–"
-          }
-      })
+    let rows = nodes.map { from in
+      let cells = nodes.map { to -> RichText in
+        guard let link = reach.first(where: { $0.from == from && $0.to == to }) else { return "–" }
+        return cell(link, isOfRaft: problem.cause == .raftPort)
+      }
+      return [words(from)] + cells
+    }
+    return Table(head: [words(WordingReach.corner)] + nodes.map { words($0) }, rows: rows)
   }
 
   /// Of three nodes, the title of a known cause says as much as the table.

@@ -9,8 +9,7 @@ package struct ScopeNotes: SectionBuilder {
   /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
   func sentences() -> [RichText] {
     var sentences = facts.unreadNodes.map { unread in
-      let says = WordingScope.unreadNode(
-        node: unread.node, reason: wording.localized(unread.error))
+      let says = WordingScope.unreadNode(node: unread.node, reason: wording.localized(unread.error))
       return RichText.strong(wording.asSentence(words(says)))
     }
     if !sentences.isEmpty, !facts.nodes.isEmpty {
@@ -31,10 +30,8 @@ package struct ScopeNotes: SectionBuilder {
       sentences.append(words(WordingScope.rolling(time: clock.second(from))))
     } else if let from = facts.older?.from, let to = facts.older?.to {
       // The end must be after the last record, even if there is only one.
-      let (from, to) = (
-        TimeFormatter.dateAndTime(from), TimeFormatter.dateAndTime(to + CivilCalendar.second)
-      )
-      let typed = RichText.code("--since '\(from)' --until '\(to)'")
+      let until = TimeFormatter.dateAndTime(to + CivilCalendar.second)
+      let typed = RichText.code("--since '\(TimeFormatter.dateAndTime(from))' --until '\(until)'")
       sentences.append(words(WordingScope.older(options: typed)))
     }
     return sentences
@@ -45,15 +42,17 @@ package struct ScopeNotes: SectionBuilder {
     let hasOnlyLists = facts.input == .responses || facts.input == .answers
     guard !facts.nodes.isEmpty || hasOnlyLists else { return [] }
     let problems = facts.inputProblems.filter { !$0.isUnreadNode }
-    let named = problems.prefix(Wording.maxNames).map { problem -> RichText in
-      let (reason, source) = (wording.localized(problem.message), words.code(problem.source))
+    var sentences = problems.prefix(Wording.maxNames).map { problem -> RichText in
+      let reason = wording.localized(problem.message)
+      let source = words.code(problem.source)
       let says: WordingScope =
         hasOnlyLists
         ? .unusable(reason: reason, source: source) : .unread(reason: reason, source: source)
       return wording.asSentence(words(problem.isFullTable ? .notAnalysed(reason: reason) : says))
     }
-    let more = problems.count - named.count
-    return named + (more > 0 ? [words(WordingScope.moreUnread(count: more))] : [])
+    let more = problems.count - sentences.count
+    if more > 0 { sentences.append(words(WordingScope.moreUnread(count: more))) }
+    return sentences
   }
 
   /// A note that names the skipped logs with the most error lines; empty if none has any.
@@ -62,8 +61,7 @@ package struct ScopeNotes: SectionBuilder {
     let logs = facts.skippedWithErrors.filter { !alreadyNamed.contains($0.file) }
     guard !logs.isEmpty else { return [] }
     let names = logs.sorted { $0.errorLines > $1.errorLines }.map(\.file).distinct
-    let files = wording.abbreviatedList(
-      names.map(words.code), Wording.maxNames, separator: words.listComma)
+    let files = wording.firstFew(names, name: words.code)
     let count = logs.reduce(0) { $0 + $1.errorLines }
     return [words(WordingScope.skippedErrors(count: count, files: files))]
   }
@@ -84,8 +82,11 @@ package struct ScopeNotes: SectionBuilder {
     let nodes = facts.notEvaluable.filter {
       $0.rule != Rule.syncMissing.rawValue || !withPushLog.contains($0.node ?? "")
     }.compactMap(\.node)
-    let unread = facts.inputProblems.count
-    return (nodes.isEmpty ? [] : [words(WordingNote.limits(nodes: wording.enumeration(nodes)))])
-      + (unread == 0 ? [] : [words(WordingNote.troublesNote(count: unread))])
+    var notes: [WordingNote] = []
+    if !nodes.isEmpty { notes.append(.limits(nodes: wording.enumeration(nodes))) }
+    if !facts.inputProblems.isEmpty {
+      notes.append(.troublesNote(count: facts.inputProblems.count))
+    }
+    return notes.map { words($0) }
   }
 }

@@ -9,18 +9,17 @@ struct SimilarFindingsWording: SectionBuilder {
     let names = calls.filter { $0.instance != main.calls?.instance }.grouped(by: \.instance)
       .compactMap { same in (same.first { !$0.isInferred } ?? same[0]).instanceLabel }
     guard !names.isEmpty else { return RichText() }
-    let list = wording.abbreviatedList(
-      names.map(wording.localized), Wording.maxNames, separator: words.listComma)
-    return words(WordingCalls.otherInstances(names: list))
+    return words(
+      WordingCalls.otherInstances(names: wording.firstFew(names, name: wording.localized)))
   }
 
   /// A note that the errors were intermittent within their time range; empty if they were continuous.
   func pauses(in errors: [Facts.Finding]) -> RichText {
     let all = Facts.Interval(around: errors.map(\.interval))
-    guard let from = all.from, let to = all.to, to - from > CivilCalendar.minute,
+    guard all.durationMs > CivilCalendar.minute,
       errors.contains(where: { $0.measured[.episodes] != nil })
     else { return RichText() }
-    let count = errors.reduce(0) { $0 + ($1.measured[.count] ?? 1) }
+    let count = errors.reduce(0) { $0 + $1.measured[.count, default: 1] }
     return words(WordingAnswer.cameAndWent(count: count))
   }
 
@@ -34,34 +33,36 @@ struct SimilarFindingsWording: SectionBuilder {
       alike[0].isLoggedError, alike[0].titleFields["node"] == nil
     else { return says }
     let isAlike = alike.allSatisfy { $0.title == alike[0].title }
-    return wording.abbreviatedList(names, Wording.maxNames) + words.colon
-      + (isAlike ? title : says)
+    return wording.abbreviatedList(names, Wording.maxNames) + words.colon + (isAlike ? title : says)
   }
 
   /// A suffix for similar findings: " (also orders, node2)" if a name tells them from the first, else their count.
   func similarSuffix(_ first: Facts.Finding, in findings: [Facts.Finding]) -> RichText {
-    func roles(_ finding: Facts.Finding) -> [InputText] {
-      ([finding.nodes.operated].compactMap(\.self) + finding.nodes.affected).distinct
-    }
     let others = findings.borrowed.filter { $0.isSameKind(as: first) && $0.id != first.id }
-    let names = others.compactMap { other -> RichText? in
-      if let peer = other.subscriber, peer != first.subscriber { return words(peer) }
-      let values = other.titleFields.filter { first.titleFields[$0] != $1 }.map {
-        words.text($0.value)
-      }
-      // A number or a whole message is not a name.
-      if values.count == 1, !values[0].isEmpty, Double(values[0]) == nil, !values[0].contains(" ") {
-        return "\(values[0])"
-      }
-      if other.subject.short != first.subject.short { return wording.name(other.subject.short) }
-      let nodes = roles(other).filter { !roles(first).contains($0) }
-      return nodes.isEmpty ? nil : wording.list(nodes)
-    }.grouped(by: \.plainText).map { $0[0] }
+    let names = others.compactMap { name(telling: $0, from: first) }.grouped(by: \.plainText).map {
+      $0[0]
+    }
     guard !names.isEmpty, others.allSatisfy({ $0.failedRequest == first.failedRequest }) else {
       return wording.similarSuffix(others.count)
     }
     let shown = wording.abbreviatedList(
       names, first.subject.ip == nil ? Wording.maxNames : 2, separator: words.listComma)
     return words.gap + words(WordingNote.alsoOf(names: shown))
+  }
+
+  private func name(telling other: Facts.Finding, from first: Facts.Finding) -> RichText? {
+    if let peer = other.subscriber, peer != first.subscriber { return words(peer) }
+    let fields = first.titleFields
+    let values = other.titleFields.filter { fields[$0] != $1 }.map { words.text($0.value) }
+    // A number or a whole message is not a name.
+    if values.count == 1, !values[0].isEmpty, Double(values[0]) == nil, !values[0].contains(" ") {
+      return "\(values[0])"
+    }
+    if other.subject.short != first.subject.short { return wording.name(other.subject.short) }
+    func roles(_ finding: Facts.Finding) -> [InputText] {
+      ([finding.nodes.operated].compactMap(\.self) + finding.nodes.affected).distinct
+    }
+    let nodes = roles(other).filter { !roles(first).contains($0) }
+    return nodes.isEmpty ? nil : wording.list(nodes)
   }
 }

@@ -52,7 +52,9 @@ package struct Statement {
   var keySentences = 0..<0
 
   init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
-    (self.role, self.text, self.topic) = (role, text, topic)
+    self.role = role
+    self.text = text
+    self.topic = topic
   }
 }
 

@@ -11,8 +11,10 @@ struct StatementSelection {
   /// The statements that say something new, each topic once.
   func selecting(_ statements: [Statement]) -> [Statement] {
     var own: Set<Statement.Topic> = []
-    return statements.filter { one in
-      !one.text.isEmpty && one.topic.map { !has($0) && own.insert($0).inserted } ?? true
+    return statements.filter { statement in
+      guard !statement.text.isEmpty else { return false }
+      guard let topic = statement.topic else { return true }
+      return !has(topic) && own.insert(topic).inserted
     }
   }
 

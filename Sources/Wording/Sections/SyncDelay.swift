@@ -16,37 +16,32 @@ package struct SyncDelay: SectionBuilder {
 
   /// A sentence for each link that became slow in the incident's node problems or sync findings, the slowest first.
   func slowedLinks(in incident: Incident) -> [RichText] {
-    slowedLinks(incident.nodeProblems, incident.findings)
+    slowedLinks(problems: incident.nodeProblems, findings: incident.findings)
   }
 
-  private func slowedLinks(_ problems: [Facts.NodeProblem], _ findings: [Facts.Finding])
-    -> [RichText]
-  {
+  private func slowedLinks(problems: [Facts.NodeProblem], findings: [Facts.Finding]) -> [RichText] {
     let slowed = SlowedLink.all(among: facts.sync, problems: problems, findings: findings)
     // Links with the same rounded figure keep their order.
-    return slowed.sorted { ($0.period.slowestMs + 50) / 100 > ($1.period.slowestMs + 50) / 100 }.map
-    { slowed in
+    return slowed.sorted(on: { ($0.period.slowestMs + 50) / 100 }, by: >).map { slowed in
       let link = slowed.link
-      let period = slowed.period
+      let failed = slowed.period.failed
       let usual = figure(Int64(link.usualMs))
-      let slow = figure(period.slowestMs)
-      return words(
-        period.failed > 0
-          ? WordingSync.slowedAndFailed(
-            count: period.failed, from: link.from, slow: slow, to: link.to, usual: usual)
-          : .slowed(from: link.from, slow: slow, to: link.to, usual: usual))
+      let slow = figure(slowed.period.slowestMs)
+      let says: WordingSync =
+        failed > 0
+        ? .slowedAndFailed(count: failed, from: link.from, slow: slow, to: link.to, usual: usual)
+        : .slowed(from: link.from, slow: slow, to: link.to, usual: usual)
+      return words(says)
     }
   }
 
   private var nodeTable: [DocumentBlock] {
     var delays = facts.visibilityDelays
     if delays.count > Self.maxRows {
-      delays.sort { $0.samples.last?.milliseconds ?? 0 > $1.samples.last?.milliseconds ?? 0 }
+      delays = delays.sorted(on: { $0.samples.last?.milliseconds ?? 0 }, by: >)
     }
     let rows = delays.prefix(Self.maxRows).map { delay -> [RichText] in
-      let figures = [50, 99, 100].map { percent -> RichText in
-        delay.percentile(percent).map(figure) ?? "–"
-      }
+      let figures = [50, 99, 100].map { delay.percentile($0).map(figure) ?? "–" }
       return [words(delay.node), "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
     }
     guard !rows.isEmpty else { return [] }
@@ -68,7 +63,7 @@ package struct SyncDelay: SectionBuilder {
       return ["\(words(link.from)) → \(words(link.to))", "\(link.count)"] + figures + failures
     }
     guard !rows.isEmpty else { return [] }
-    let slowed = slowedLinks(facts.nodeProblems, facts.findings)
+    let slowed = slowedLinks(problems: facts.nodeProblems, findings: facts.findings)
     let lead = slowed.prefix(Self.maxSentences) + [words(WordingSync.transfers)]
     let head = head(.link, .copies) + [WordingHeading.failed, .unfinished].map { words($0) }
     return [.paragraph(lead.joined(separator: words.gap)), .table(Table(head: head, rows: rows))]
@@ -92,10 +87,9 @@ package struct SyncDelay: SectionBuilder {
     if tenths < 100 { return words(WordingSync.seconds(number: seconds)) }
     return words(RoundedDuration(milliseconds, wholeSeconds: true))
   }
-}
 
-// The figures of the live screen.
-extension SyncDelay {
+  // MARK: live screen
+
   /// The latest delays of one node.
   package struct Current {
     /// The delay of a change that the node still lacks, or else of the last one that could be measured.
@@ -115,12 +109,11 @@ extension SyncDelay {
         visibility: .toned(figure(sample), sample.isSlow ? .trouble : nil), isSlow: sample.isSlow)
     }
     for links in facts.sync.grouped(by: \.to) {
-      var node = nodes[links[0].to] ?? Current()
+      var node = nodes[links[0].to, default: .unknown]
       let recent = facts.currentDegradations(of: links)
       if let slowest = recent.map(\.slowestMs).max() {
         let isFailing = recent.contains { $0.failed > 0 }
-        node.copies = .toned(
-          isFailing ? words(WordingScreen.failing) : figure(slowest), .trouble)
+        node.copies = .toned(isFailing ? words(WordingScreen.failing) : figure(slowest), .trouble)
         node.isSlow = true
       } else if let usual = links.filter({ $0.count > 0 }).map(\.usualMs).max() {
         node.copies = figure(Int64(usual))

@@ -25,6 +25,9 @@ extension Wording {
     phrase.isEmpty || phrase.isSentence ? phrase : phrase + words.stop
   }
 
+  /// The text in the output language as a whole sentence.
+  func localizedSentence(_ text: Message) -> RichText { asSentence(localized(text)) }
+
   /// Joins names with commas.
   package func list(_ names: [InputText]) -> RichText {
     names.map { words($0) }.joined(separator: words.listComma)
@@ -40,13 +43,10 @@ extension Wording {
 
   /// The subject's display name, such as `10.0.1.21:8080` (`orders`); default namespace and group are omitted.
   package func name(_ subject: Facts.Subject) -> RichText? {
-    var parts: [InputText] = []
-    if let address = subject.address { parts.append(address) }
-    if let client = subject.client, subject.address != client { parts.append(client) }
-    if let service = subject.service { parts.append(service) }
-    if let group = subject.group, group != "DEFAULT_GROUP" { parts.append(group) }
-    if let space = subject.namespace, !space.isEmpty, space != "public" { parts.append(space) }
-    if let cluster = subject.cluster, cluster != "DEFAULT" { parts.append(cluster) }
+    var parts = [subject.address, subject.client].compactMap(\.self).distinct
+    parts += [subject.service, subject.ownGroup].compactMap(\.self)
+    if let namespace = subject.ownNamespace, !namespace.isEmpty { parts.append(namespace) }
+    if let cluster = subject.ownCluster { parts.append(cluster) }
     guard let first = parts.first else { return nil }
     let rest = codes(Array(parts.dropFirst()))
     return rest.isEmpty ? words.code(first) : "\(words.code(first)) (\(rest))"
@@ -68,20 +68,17 @@ extension Wording {
   /// Formats named measurements, with millisecond values as durations.
   func measured(_ measured: [Measure: Int64]) -> RichText {
     measured.sorted { $0.key.rawValue < $1.key.rawValue }.map { key, value in
-      words(
-        WordingNote.measuredNote(
-          name: Message(generated: key.label),
-          value: key.isDuration ? RoundedDuration(value) : value))
+      let name = Message(generated: key.label)
+      let shown = key.isDuration ? RoundedDuration(value).message : value.message
+      return words(WordingNote.measuredNote(name: name, value: shown))
     }.joined(separator: words.comma)
   }
 
   /// "for 5 s", or "for up to 5 s" if the times differ.
   func lasting(_ milliseconds: [Int64]) -> RichText {
-    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
-    let time = RoundedDuration(atLeastOneSecond: longest)
+    let time = RoundedDuration(atLeastOneSecond: milliseconds.longest)
     return words(
-      longest - shortest > Facts.Timeline.usualDelayMs
-        ? WordingHarm.lastingUpTo(time: time) : .lasting(time: time))
+      milliseconds.areUneven ? WordingHarm.lastingUpTo(time: time) : .lasting(time: time))
   }
 
   /// The distinct names in order, as in "node1, node2 and node3".
@@ -130,25 +127,46 @@ extension Wording {
     return words(WordingNote.opened(time: clock.second(from)))
   }
 
-  /// All names of a usual cluster's nodes.
-  ///
-  /// Of many, only the first few and the number of remaining ones.
+  /// All names of a usual cluster's nodes; of many, the first few and the number of remaining ones.
   func abbreviatedNodes(_ names: [InputText]) -> RichText {
-    abbreviatedList(
-      names, names.count > NodeProblemGroup.manyNodes ? Wording.maxNames : names.count)
+    names.count > NodeProblemGroup.manyNodes ? firstFew(names) { words($0) } : list(names)
   }
 
   /// The longest of these times, marked as such if the others differ from it.
   func duration(of listings: [ListedTime]) -> RichText { longest(of: listings.map(\.milliseconds)) }
 
   func longest(of milliseconds: [Int64]) -> RichText {
-    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
-    let text = words(RoundedDuration(longest, wholeSeconds: true))
-    return longest - shortest > Facts.Timeline.usualDelayMs
-      ? words(WordingImpact.upTo(duration: text)) : text
+    let text = words(RoundedDuration(milliseconds.longest, wholeSeconds: true))
+    return milliseconds.areUneven ? words(WordingImpact.upTo(duration: text)) : text
   }
 
   func paragraph(_ statements: [Statement]) -> RichText {
     statements.map { asSentence($0.text) }.joined(separator: words.gap)
+  }
+}
+
+extension [Int64] {
+  fileprivate var longest: Int64 { self.max() ?? 0 }
+
+  /// True if these durations differ by more than nodes usually do, so that no single figure fits all.
+  fileprivate var areUneven: Bool { longest - (self.min() ?? 0) > Facts.Timeline.usualDelayMs }
+}
+
+extension Facts.Subject {
+  // Names and commands leave the defaults out (`InstanceController`, 1.2 to 3.x).
+  var ownNamespace: InputText? { namespace == "public" ? nil : namespace }
+  var ownGroup: InputText? { group == "DEFAULT_GROUP" ? nil : group }
+  var ownCluster: InputText? { cluster == "DEFAULT" ? nil : cluster }
+}
+
+extension SemanticColor {
+  /// The tone of a severity; nil where it needs none.
+  package init?(_ severity: Severity) {
+    switch severity {
+    case .critical: self = .critical
+    case .warning: self = .warning
+    case .notice: self = .notice
+    case .info: return nil
+    }
   }
 }

@@ -34,8 +34,7 @@ package final class Wording {
 
   private init(
     _ diagnosis: Diagnosis, of allFacts: Facts, _ index: ReportIndex,
-    consequenceIndices: [String: Int],
-    _ options: RenderOptions
+    consequenceIndices: [String: Int], _ options: RenderOptions
   ) {
     self.allFacts = allFacts
     self.diagnosis = diagnosis
@@ -68,12 +67,12 @@ package final class Wording {
 
   /// The certain wrong listings of an instance, in time order.
   package func rows(of subject: Facts.Subject) -> [Facts.WrongListing] {
-    (index.wrongListingsByIP[subject.ip] ?? []).filter { $0.subject.isSame(as: subject) }
+    index.wrongListingsByIP[subject.ip, default: []].filter { $0.subject.isSame(as: subject) }
   }
 
   /// The nodes that certainly listed the instance while this offline or removal was in force.
   func wrongListings(after operation: Facts.Operation) -> [ListedTime] {
-    (index.wrongListingsByOperation[operation.id] ?? []).byNode
+    index.wrongListingsByOperation[operation.id, default: []].byNode
   }
 
   /// The findings caused by a node problem, worst first.
@@ -104,6 +103,16 @@ package final class Wording {
     rows.isEmpty ? [] : [.table(Table(head: headings.map { words($0) }, rows: rows))]
   }
 
+  /// A table with a row for each of the first `limit` items, and a note that counts the others.
+  func table<Item>(
+    _ headings: [WordingHeading], of items: [Item], limit: Int = .max, row: (Item) -> [RichText]
+  ) -> [DocumentBlock] {
+    table(headings, items.prefix(limit).map(row)) + leftOut(items.count - limit)
+  }
+
+  /// A list block; empty if there are no items.
+  func bulleted(_ items: [RichText]) -> [DocumentBlock] { items.isEmpty ? [] : [.list(items)] }
+
   /// A note that `count` elements were omitted; empty if none were.
   ///
   /// With a subject, the note includes the `trace` command for it.
@@ -120,9 +129,17 @@ package final class Wording {
 
   /// Joins the first `limit` items and appends the number of remaining ones.
   func abbreviatedList(_ phrases: [RichText], _ limit: Int, separator: RichText) -> RichText {
-    let shown = phrases.prefix(limit).joined(separator: separator)
-    let rest = phrases.count - limit
-    return rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence(count: rest)))" : shown
+    counting(rest: phrases.count - limit, after: phrases.prefix(limit).joined(separator: separator))
+  }
+
+  /// Names the first few items, with commas, and appends the number of remaining ones.
+  func firstFew<Item>(_ items: [Item], name: (Item) -> RichText) -> RichText {
+    let shown = items.prefix(Self.maxNames).map(name).joined(separator: words.listComma)
+    return counting(rest: items.count - Self.maxNames, after: shown)
+  }
+
+  private func counting(rest: Int, after shown: RichText) -> RichText {
+    rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence(count: rest)))" : shown
   }
 
   /// Joins the first `limit` names and appends the number of remaining ones.

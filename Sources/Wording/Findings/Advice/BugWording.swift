@@ -5,7 +5,6 @@ extension NacosBug {
 
   /// The sentence about the part of the fault that the fix leaves, if any.
   var caveats: [Message] { remains.map { [$0.message] } ?? [] }
-
 }
 
 extension [Message] {
@@ -17,7 +16,7 @@ extension [Message] {
   /// The advice with the bug that makes it necessary, if there is one.
   func naming(_ known: KnownBug?) -> Self {
     guard let known else { return self }
-    return continued(by: [known.identification]) + known.bug.caveats
+    return continued(by: [known.identification.message]) + known.bug.caveats
   }
 
   /// The advice with what its command may do wrong, if anything.
@@ -33,18 +32,15 @@ extension [Message] {
 
 extension KnownBug {
   /// Names the bug and its fix; without a version it is only possible.
-  fileprivate var identification: Message {
+  fileprivate var identification: WordingBug {
     let fixes = bug.fixes.joined(separator: ", ")
-    let issue =
-      fixes.isEmpty
-      ? bug.number.message : WordingBug.fixedIn(issue: bug.number, releases: fixes).message
-    guard let version else {
-      return WordingBug.possible(issue: issue, releases: bug.releases).message
-    }
-    return WordingBug.known(issue: issue, version: version.text).message
+    let issue: any MessageArgument =
+      fixes.isEmpty ? bug.number : WordingBug.fixedIn(issue: bug.number, releases: fixes)
+    guard let version else { return .possible(issue: issue, releases: bug.releases) }
+    return .known(issue: issue, version: version.text)
   }
 
-  var sentence: Message { ([identification] + bug.caveats).paragraph }
+  var sentence: Message { ([identification.message] + bug.caveats).paragraph }
 
   /// The advice to upgrade; nil if the release is unknown or none has the fix.
   var prevention: Message? {

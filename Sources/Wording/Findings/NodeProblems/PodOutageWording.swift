@@ -13,22 +13,23 @@ struct PodOutageWording {
 
   /// The error, if Nacos cannot have survived it and no signal ended the process.
   private var cause: Facts.Finding? {
-    outage.cause == .exited && !wasKilled && error?.severity == .critical ? error : nil
+    guard outage.cause == .exited, !wasKilled, error?.severity == .critical else { return nil }
+    return error
   }
 
   var texts: ProblemTexts { ProblemTexts(title: title, text: text, advice: advice) }
 
   private var title: Message {
-    let time = RichText(own: String(clock.time(outage.at).prefix(8)))
-    let (code, isLoop) = (outage.exitCode, outage.isRepeated && !isOver)
+    let time = clock.timeOfDay(outage.at)
+    let code = outage.exitCode
     let what: WordingPod =
       switch outage.cause {
       case .created: .replaced(node: node)
       case .outOfMemory where outage.detail.isEmpty: .hostOutOfMemory(node: node, time: time)
       case .outOfMemory: .outOfMemory(node: node, time: time)
-      case .exited where isLoop: .crashLoop(code: code, node: node)
-      case .exited:
-        wasKilled ? .killed(node: node, time: time) : .exited(code: code, node: node, time: time)
+      case .exited where outage.isRepeated && !isOver: .crashLoop(code: code, node: node)
+      case .exited where wasKilled: .killed(node: node, time: time)
+      case .exited: .exited(code: code, node: node, time: time)
       case .evicted: .evicted(node: node, reason: outage.detail, time: time)
       case _ where isOver: .startedLate(node: node)
       case .unschedulable: .unschedulable(node: node, reason: outage.detail)
@@ -49,24 +50,26 @@ struct PodOutageWording {
     }
     if outage.cause == .exited, wasKilled { parts.append(.sigkill) }
     if outage.restartCount > 0 { parts.append(.restarts(count: outage.restartCount)) }
-    if !isOver {
-      parts.append(
-        outage.isRepeated ? .looping : outage.restartedAt == nil ? .notRunning : .starting)
-    }
+    if !isOver { parts.append(presentState) }
     if let error, cause == nil { parts.append(.consoleError(error: error.title)) }
     return (parts.map(\.message) + [cause?.text].compactMap(\.self)).paragraph
   }
 
+  private var presentState: WordingPod {
+    if outage.isRepeated { return .looping }
+    return outage.restartedAt == nil ? .notRunning : .starting
+  }
+
   private var advice: [Message] {
     if let advice = cause?.advice, !advice.isEmpty { return advice }
-    let (pod, container) = (outage.pod, outage.container)
+    let pod = outage.pod
     let step: WordingPod =
       switch outage.cause {
       case .created: .checkReplacement(pod: pod)
       case .outOfMemory: outage.detail.isEmpty ? .reserveMemory : .raiseLimit
       case .exited where wasKilled || outage.exitCode == 143: .checkProbe(pod: pod)
-      case .exited: .readPrevious(container: container, pod: pod)
-      case .initializing, .initFailed: .readInit(container: container, pod: pod)
+      case .exited: .readPrevious(container: outage.container, pod: pod)
+      case .initializing, .initFailed: .readInit(container: outage.container, pod: pod)
       case .evicted, .unschedulable, .waiting: .readEvents(pod: pod)
       }
     return [AdviceFormatter.safe(step)]

@@ -1,7 +1,6 @@
 import Primitives
 
-// Which message describes an unknown state or an operation.
-
+// Why a state is unknown, or a cause is or is not likely.
 extension Facts.Timeline.Doubt: MessageArgument {
   package var message: Message {
     switch self {
@@ -34,26 +33,10 @@ extension ClusterStatus.Reason: MessageArgument {
   }
 }
 
-extension WordingRemoval {
-  /// The participle for a request that ended a listing, such as "taken offline".
-  init(_ kind: Operation.Kind?) { self = kind.flatMap { Self(rawValue: $0.rawValue) } ?? .unknown }
-}
-
-extension Facts.Operation {
-  /// The operation's row in `trace`: its kind, its nodes, and how certainly the instance was identified.
-  package var traceText: Message {
-    var parts: [WordingTrace] = []
-    if let via { parts.append(via == .grpc ? .via(way: via.rawValue) : .via(way: via)) }
-    if let asked = requestedAt?.node {
-      let node = executedAt?.node ?? asked
-      parts.append(asked == node ? .executed(node: node) : .forwarded(asked: asked, node: node))
-    }
-    if let status, status > 0 { parts.append(.status(status: status)) }
-    if let sender = by?.address { parts.append(.sender(address: sender)) }
-    if identified != .proved {
-      parts.append(identified == .likely ? .likely : .possible(verdict: identified.rawValue))
-    }
-    let name: WordingTrace = kind == .write ? .write : .kind(id: kind.rawValue, name: kind)
-    return ([name] + parts).map(\.message).joined(separator: Bilingual(""))
+extension Facts.Cause.Reason: MessageArgument {
+  package var message: Message {
+    because.message(
+      aside: node.map { WordingNote.aside(what: $0).message } ?? Message(),
+      ms: RoundedDuration(number), n: number, node: node ?? "–")
   }
 }

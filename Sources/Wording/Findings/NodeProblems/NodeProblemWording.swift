@@ -5,7 +5,10 @@ struct NodeProblemWording {
   let details: Facts.NodeProblem.Details
 
   private var problem: NodeProblem { details.problem }
-
+  private var isFromAnswers: Bool { details.isFromAnswers }
+  /// True if the evidence leaves several causes open.
+  private var isAmbiguous: Bool { !problem.candidates.isEmpty }
+  private var nodes: NameList { NameList(details.nodes) }
   private var peers: NameList { NameList(problem.peers.map { InputText($0) }) }
 
   private var otherNames: any MessageArgument {
@@ -19,11 +22,10 @@ struct NodeProblemWording {
       texts.advice = texts.advice.map { [$0, WordingTask.successProvesNothing.message].paragraph }
     }
     if let outage = problem.pod, let clock = details.podClock {
-      texts =
-        PodOutageWording(
-          outage: outage, isOver: problem.isOver, clock: NodeTimeFormatter(clock),
-          error: details.consoleError
-        ).texts
+      let pod = PodOutageWording(
+        outage: outage, isOver: problem.isOver, clock: NodeTimeFormatter(clock),
+        error: details.consoleError)
+      texts = pod.texts
     }
     // The task also says what the problem breaks elsewhere, with its bug and its repair.
     for malfunction in details.malfunctions {
@@ -58,85 +60,70 @@ struct NodeProblemWording {
     templates.texts(
       count: problem.count, detail: problem.decidingLog.map { InputText($0) } ?? details.detail,
       groups: NameList(problem.groups.map { InputText($0) }),
-      longest: RoundedDuration(problem.longest), nodes: NameList(details.nodes), observed: observed,
+      longest: RoundedDuration(problem.longest), nodes: nodes, observed: observed,
       others: otherNames, peer: details.peer ?? "–", peers: peers, port: problem.port,
-      raftPort: details.raftPort,
-      reporter: details.reporter ?? "–", stall: RoundedDuration(problem.longestStallMs),
-      time: RoundedDuration(details.durationMs))
+      raftPort: details.raftPort, reporter: details.reporter ?? "–",
+      stall: RoundedDuration(problem.longestStallMs), time: RoundedDuration(details.durationMs))
   }
 
   private var observed: Message {
-    let signs = NodeSign.allCases.filter { problem.signs[$0] == true }.map(\.message)
-    let onTime = problem.signs[.runsLate] == false ? [WordingUnidentified.ranOnTime.message] : []
-    return (signs + onTime).joined(separator: Bilingual("; ", "；"))
+    var signs = NodeSign.allCases.filter { problem.signs[$0] == true }.map(\.message)
+    if problem.signs[.runsLate] == false { signs.append(WordingUnidentified.ranOnTime.message) }
+    return signs.joined(separator: Bilingual("; ", "；"))
   }
 
   /// Adds what the observations exclude, and where to look next.
   private func describeUnidentified(_ made: inout ProblemTexts) {
     if !problem.excluded.isEmpty {
       let causes = problem.excluded.map(\.message).joined(separator: Bilingual(", ", "、"))
-      made.text = [made.text, WordingUnidentified.rulesOut(causes: causes).message].joined(
-        separator: Bilingual(" ", ""))
+      made.text = [made.text, WordingUnidentified.rulesOut(causes: causes).message].paragraph
     }
     let signs = problem.signs.filter(\.value).keys
-
-    let ofNode = WordingUnidentified.checkNode(nodes: NameList(details.nodes))
+    let ofNode = WordingUnidentified.checkNode(nodes: nodes)
     let ofNetwork = WordingUnidentified.checkPorts(
-      nodes: NameList(details.nodes), port: details.syncPort, raftPort: details.raftPort)
-    let checks: [WordingUnidentified] =
-      signs.allSatisfy(\.isOwnEvidence)
-      ? [ofNode]
-      : signs.contains(where: \.isOwnEvidence) ? [ofNode, ofNetwork] : [ofNetwork, ofNode]
+      nodes: nodes, port: details.syncPort, raftPort: details.raftPort)
+    var checks = [ofNode]
+    if !signs.allSatisfy(\.isOwnEvidence) {
+      checks = signs.contains(where: \.isOwnEvidence) ? [ofNode, ofNetwork] : [ofNetwork, ofNode]
+    }
     made.advice = checks.map(\.message)
   }
 
-  private var isCutOrPort: Bool {
-    problem.candidates.filter { $0 != .oneWay } == [.cut, .syncPort]
-  }
+  // MARK: choice of templates
 
+  /// The texts that fit the problem; within a kind, the first case that matches wins.
   var templates: WordingNodeProblem {
     switch problem.kind {
-    case .cutOff where problem.decidingLog != nil && !problem.isInboundOnly,
-      .paused where problem.decidingLog != nil:
-      problem.candidates.contains(.pause) ? .pausedOrUnreached : .cutOffOrSlow
-    case .lossy where problem.candidates.contains(.cpu): .unreliableOrSlow
-    case .lossy where !problem.candidates.isEmpty || details.isFromAnswers: .unreliable
-    case .oneWay
-    where problem.isInboundOnly && !problem.candidates.isEmpty && !details.isFromAnswers:
-      .oneWayOrPort
+    case .cutOff: cutOffTemplates
+    case .down: downTemplates
+    case .paused where problem.decidingLog != nil: undecidedTemplates
     case .paused where problem.cause == .longCollection && problem.collector == .g1:
       .longCollectionOfG1
     case .paused where problem.cause == .longCollection && problem.collector == .parallel:
       .longCollectionOfParallel
-    case .down where problem.isFirstStart: .startedLater
-    case .cutOff where problem.isInboundOnly:
-      details.isFromAnswers && isCutOrPort ? .inboundOrPort : .inboundBlocked
-    case .cutOff where problem.candidates.isEmpty:
-      details.isFromAnswers ? .cutOffByAnswers : .cutOff
-    case .cutOff: isCutOrPort ? .cutOffOrPort : .missedByPeers
-    case .link where details.isFromAnswers: .linkByAnswers
+    case .paused where isAmbiguous: .pausedOrRestarted
+    case .paused where problem.cause == .pause: problem.isIntermittent ? .pausedRepeatedly : .paused
+    case .lossy where problem.candidates.contains(.cpu): .unreliableOrSlow
+    case .lossy where isAmbiguous || isFromAnswers: .unreliable
+    case .oneWay where !problem.isInboundOnly: isFromAnswers ? .outboundByAnswers : .outboundBlocked
+    case .oneWay where isAmbiguous && !isFromAnswers: .oneWayOrPort
+    case .link where isFromAnswers: .linkByAnswers
     case .link where problem.nodes.count > 2: .allLinks
     case .link: problem.reporter.isNone ? .link : .unreached
-    case .unreachable: .unreachable
-    case .split where !problem.candidates.isEmpty: .splitOrPort
+    case .split where isAmbiguous: .splitOrPort
     case .split where problem.signs[.lacksMajority] != false: .splitWithoutMajority
-    case .split where details.isFromAnswers: .splitByAnswers
-    case .oneWay where !problem.isInboundOnly:
-      details.isFromAnswers ? .outboundByAnswers : .outboundBlocked
-    case .clientsCut where details.isFromAnswers:
-      details.isAccepted
-        ? .instancesStayedAway : .instancesVanished
-    case .majorityLost where details.isFromAnswers: .majoritySilent
+    case .split where isFromAnswers: .splitByAnswers
+    case .clientsCut where isFromAnswers:
+      details.isAccepted ? .instancesStayedAway : .instancesVanished
     case .clientsCut where details.others.isEmpty && !details.hasUnreadMembers: .allClientsCut
+    case .majorityLost where isFromAnswers: .majoritySilent
     case .heapFull where problem.count < 2: .outOfMemory
     case .slow where problem.longestStallMs == 0: problem.longest > 0 ? .slowAndFelt : .slow
-    case .slow where !problem.candidates.isEmpty:
-      problem.lacksEarlierCollections ? .cpuOrEarlierHeap : .cpuOrHeap
-    case .logHole: .logHole
-    case .misconfigured where details.isFromAnswers: .memberListsDiffer
+    case .slow where isAmbiguous: problem.lacksEarlierCollections ? .cpuOrEarlierHeap : .cpuOrHeap
+    case .misconfigured where isFromAnswers: .memberListsDiffer
     case .misconfigured: problem.cause == .identity ? .identity : .misconfigured
-    case .portClosed where details.isFromAnswers: .raftBehind
-    case .portClosed where !problem.candidates.isEmpty: .raftPortOrCut
+    case .portClosed where isFromAnswers: .raftBehind
+    case .portClosed where isAmbiguous: .raftPortOrCut
     case .portClosed where !problem.reporter.isNone: .portUnanswered
     case .portClosed where problem.isPartlyRecovered: .portPartlyRecovered
     case .portClosed: problem.cause == .syncPort ? .dataPortClosed : .portClosed
@@ -146,25 +133,42 @@ struct NodeProblemWording {
     case .addressChanged where problem.isOver: .addressHadChanged
     case .addressChanged where problem.sparesOfflines: .persistentAddressChanged
     case .addressChanged: details.isSingleServer ? .singleAddressChanged : .addressChanged
-    case .leaderless where !details.isFromAnswers: .neverLed
+    case .leaderless where !isFromAnswers: .neverLed
     case .leaderless where problem.sparesOfflines: .persistentLeaderless
     case .leaderless: details.isSingleServer ? .singleLeaderless : .leaderless
+    case .unreachable: .unreachable
+    case .logHole: .logHole
     case .missingCopy: .missingCopy
-    case .paused where !problem.candidates.isEmpty: .pausedOrRestarted
-    case .paused where problem.cause == .pause: problem.isIntermittent ? .pausedRepeatedly : .paused
     case .silent: .silent
-    case .down where problem.hasLeft: problem.isOver ? .left : .leaving
-    case .down where details.isFromAnswers: problem.isPlanned ? .restartedByAnswers : .downByAnswers
-    case .down where problem.isPlanned && !problem.isOver:
-      details.isInPod ? .podShutDown : .shutDown
-    case .down where problem.isStarting: .stillStarting
-    case .down where !problem.isOver: details.isInPod ? .podStillDown : .stillDown
-    case .down where problem.lacksEarlierLogs: .replaced
-    case .down where problem.isOrderly: .restarted
-    case .down where problem.ended > problem.began:
-      problem.decidingLog == nil ? .down : .downOrShutDown
-    case .down: problem.hadFailed ? .cameUp : .startedAgain
     default: problem.cause.flatMap { WordingNodeProblem(rawValue: "\($0)") } ?? .unidentified
     }
+  }
+
+  /// For a problem whose cause only a missing log could decide.
+  private var undecidedTemplates: WordingNodeProblem {
+    problem.candidates.contains(.pause) ? .pausedOrUnreached : .cutOffOrSlow
+  }
+
+  private var cutOffTemplates: WordingNodeProblem {
+    let isCutOrPort = problem.candidates.filter { $0 != .oneWay } == [.cut, .syncPort]
+    if problem.isInboundOnly {
+      return isFromAnswers && isCutOrPort ? .inboundOrPort : .inboundBlocked
+    }
+    if problem.decidingLog != nil { return undecidedTemplates }
+    if isAmbiguous { return isCutOrPort ? .cutOffOrPort : .missedByPeers }
+    return isFromAnswers ? .cutOffByAnswers : .cutOff
+  }
+
+  private var downTemplates: WordingNodeProblem {
+    if problem.isFirstStart { return .startedLater }
+    if problem.hasLeft { return problem.isOver ? .left : .leaving }
+    if isFromAnswers { return problem.isPlanned ? .restartedByAnswers : .downByAnswers }
+    if problem.isPlanned, !problem.isOver { return details.isInPod ? .podShutDown : .shutDown }
+    if problem.isStarting { return .stillStarting }
+    if !problem.isOver { return details.isInPod ? .podStillDown : .stillDown }
+    if problem.lacksEarlierLogs { return .replaced }
+    if problem.isOrderly { return .restarted }
+    if problem.ended > problem.began { return problem.decidingLog == nil ? .down : .downOrShutDown }
+    return problem.hadFailed ? .cameUp : .startedAgain
   }
 }

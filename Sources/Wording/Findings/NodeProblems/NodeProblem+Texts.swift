@@ -6,9 +6,6 @@ extension Facts.NodeProblem {
     return NodeProblemWording(details: details)
   }
 
-  private var templates: WordingNodeProblem? { wording?.templates }
-  private var port: Int { wording?.details.problem.port ?? 0 }
-
   /// The texts, which are made on each call; a stored report has its own.
   package var texts: ProblemTexts { wording?.texts ?? ProblemTexts() }
   package var title: Message { texts.title }
@@ -20,8 +17,8 @@ extension Facts.NodeProblem {
 
   /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
   var checkOfClientPort: Message? {
-    kind == .clientsCut && !isFromAnswers
-      ? WordingAction.checkClientPort(port: port).message : nil
+    guard kind == .clientsCut, !isFromAnswers else { return nil }
+    return WordingAction.checkClientPort(port: wording?.details.problem.port ?? 0).message
   }
 
   /// True if these are only its own node or the two ends of its link, so that its own texts fit.
@@ -42,7 +39,8 @@ extension Facts.NodeProblem {
         }
       return ProblemTexts(title: title.message, advice: advice)
     }
-    return templates?.textsForMany(count: count, port: port) ?? ProblemTexts()
+    guard let wording else { return ProblemTexts() }
+    return wording.templates.textsForMany(count: count, port: wording.details.problem.port)
   }
 
   /// A key that is equal for problems that one title can describe, and empty if there is no such title.

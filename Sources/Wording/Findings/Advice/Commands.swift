@@ -2,6 +2,8 @@ package import Primitives
 
 /// Writes the URL of a Nacos API as the last argument of a shell command.
 private struct NacosURL {
+  static let unknownHost: InputText = "HOST:8848"
+
   /// A result of `MemberList.urlHost`.
   var host: InputText
   var contextPath: InputText
@@ -31,20 +33,13 @@ private struct NacosURL {
 extension NodeAPI {
   /// The `nacos://` source for the first valid address.
   package func source(addresses: [InputText]) -> InputText {
-    let host = addresses.urlHost ?? "HOST:8848"
+    let host = addresses.urlHost ?? NacosURL.unknownHost
     return switch NacosURL.escaped(contextPath) {
     case "/nacos": "nacos://\(host)"
     case "": "nacos://\(host)/"
     case let context: "nacos://\(host)\(context)"
     }
   }
-}
-
-extension Facts.Subject {
-  // Commands leave the defaults out (`InstanceController`, 1.2 to 3.x).
-  fileprivate var ownNamespace: InputText? { namespace == "public" ? nil : namespace }
-  fileprivate var ownGroup: InputText? { group == "DEFAULT_GROUP" ? nil : group }
-  fileprivate var ownCluster: InputText? { cluster == "DEFAULT" ? nil : cluster }
 }
 
 extension ListRequest {
@@ -64,7 +59,7 @@ extension ListRequest {
       fields.append(("serviceName", subject.ownGroup.map { "\($0)@@\(service)" } ?? service))
     }
     let url = NacosURL(
-      host: host ?? "HOST:8848", contextPath: api.contextPath, isV3: api.isV3,
+      host: host ?? NacosURL.unknownHost, contextPath: api.contextPath, isV3: api.isV3,
       needsLogin: api.needsLogin)
     return "curl -si \(url.argument(.instanceList, fields))"
   }
@@ -77,13 +72,12 @@ extension OfflineRequest {
     if isV3 {
       fields += [("groupName", subject.ownGroup), ("serviceName", subject.service)]
     } else {
-      fields.append(
-        ("serviceName", subject.service.map { "\(subject.group ?? "DEFAULT_GROUP")@@\($0)" }))
+      let group = subject.group ?? "DEFAULT_GROUP"
+      fields.append(("serviceName", subject.service.map { "\(group)@@\($0)" }))
     }
     fields += [
       ("clusterName", subject.ownCluster), ("ip", subject.ip),
-      ("port", subject.port.map { "\($0)" }),
-      ("enabled", "\(putsOnline)"),
+      ("port", subject.port.map { "\($0)" }), ("enabled", "\(putsOnline)"),
     ]
     if api != .v1KeepingWeight { fields.append(("weight", weight)) }
     let url = NacosURL(
@@ -95,7 +89,8 @@ extension OfflineRequest {
 extension ResetPeersRequest {
   var command: InputText {
     let context = NacosURL.escaped(api.contextPath)
-    var (query, end): (String, InputText) = ("", "")
+    var query = ""
+    var end: InputText = ""
     // 3.x answers "success" whatever happened (`CoreOpsControllerV3`), and an election takes some time.
     if api.isV3 {
       end = "; sleep 40; nacoscope status '\(api.source(addresses: members.map { InputText($0) }))'"
