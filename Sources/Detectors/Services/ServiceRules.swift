@@ -98,7 +98,8 @@ struct ServiceRules: Detector {
 
   func findings(at now: Instant) -> [Finding] {
     (gaps.findings(at: now) + departures.findings(apart: maxGapMs, at: now) + hosts.done)
-      .sorted { ($0.began, $0.rule.rawValue, $0.key) < ($1.began, $1.rule.rawValue, $1.key) }
+      // Services of one name in two namespaces have the same key.
+      .sorted(on: { ($0.began, $0.rule.rawValue, $0.key, $0.subject.service.rawValue) }, by: <)
   }
 }
 
