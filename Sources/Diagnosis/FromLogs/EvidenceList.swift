@@ -6,16 +6,13 @@ final class EvidenceList {
   private var citations: [Citation] = []
   /// The 1-based evidence number of each record by its `key`; 1 until numbers are assigned.
   private var numbers = IDHashTable()
-  /// Records shown only as examples, in insertion order.
-  private var examples: [Facts.Citations.CitationRow] = []
 
   /// The number after which the ids begin.
-  var earlierCount = 0
+  private var earlierCount = 0
   /// The maximum number of records listed; further citations are only counted.
   var maxCount = Int.max
   /// Hashes of the cited records beyond `maxCount`, kept only to count them; they may far outnumber the listed ones.
   private var omittedHashes: Set<UInt64> = []
-  /// The number of cited records omitted because of the limit.
   var leftOut: Int { omittedHashes.count }
 
   func cite(_ citation: Citation) {
@@ -30,13 +27,14 @@ final class EvidenceList {
     for citation in all { cite(citation) }
   }
 
-  /// Adds an example record that matched no pattern and so has no time in the merged timeline.
-  func addExample(_ ref: RecordRef, of node: NodeID) { examples.append((ref, node, nil)) }
-
   /// Sorts and numbers the cited records.
-  func assignNumbers(_ texts: some EvidenceLoader, nodeNames: [InputText])
-    -> Facts.Citations
-  {
+  ///
+  /// The `examples` come last, since they matched no pattern and so have no time in the merged timeline.
+  func assignNumbers(
+    after earlierCount: Int, examples: [(ref: RecordRef, node: NodeID)],
+    _ texts: some EvidenceLoader, nodeNames: [InputText]
+  ) -> Facts.Citations {
+    self.earlierCount = earlierCount
     citations.sort { (a: Citation, b: Citation) in
       if a.at != b.at { return a.at < b.at }
       if a.node != b.node { return a.node < b.node }
@@ -47,7 +45,7 @@ final class EvidenceList {
     var rows: [Facts.Citations.CitationRow] = []
     rows.reserveCapacity(citations.count + examples.count)
     for citation in citations { rows.append((citation.ref, citation.node, citation.at)) }
-    rows += examples.filter { numbers.find($0.ref.key) == 0 }
+    for (ref, node) in examples where numbers.find(ref.key) == 0 { rows.append((ref, node, nil)) }
     citations = []
     for (place, row) in rows.enumerated() { numbers.set(row.ref.key, UInt32(place + 1)) }
     return Facts.Citations(rows, after: earlierCount, nodeNames: nodeNames, texts)

@@ -1,12 +1,12 @@
+import Analysis
 import Detectors
 import Primitives
-import Analysis
 
 extension Facts {
   /// Sets the findings, most severe first.
   /// - Complexity: O(n log n)
   package mutating func setFindings(_ all: [Finding]) {
-    findings = all.sorted(on: { (-$0.severity.rank, $0.interval.from ?? 0, $0.rule, $0.id) }, by: <)
+    findings = all.sorted(on: { (-$0.severity.rank, $0.interval.start, $0.rule, $0.id) }, by: <)
   }
 
   /// Fills in the ports that server logs omit for gRPC clients.

@@ -2,19 +2,11 @@ import Analysis
 import Detectors
 import Primitives
 
-// Problems of nodes and network links.
+// Problems of nodes and network links, and the outages that the statuses of pods show.
 extension FactsBuilder {
-  /// The node problems in the requested time range, each with the reported findings that it caused.
-  ///
-  /// Problems are derived from all node and link findings, including those that filters exclude.
-  func nodeProblems(_ problems: [NodeProblem], _ reportedFindings: [Finding]) -> [NodeProblem] {
-    LogAssessment.attributing(
-      reportedFindings, to: problems.filter { selection.includes(from: $0.began, to: $0.ended) })
-  }
-
   /// Names a node problem, and resolves the indices of its findings to ids.
-  func nodeProblem(_ problem: NodeProblem, _ findings: [Facts.Finding]) -> Facts.NodeProblem {
-    let consequences = problem.findings.map { findings[$0] }
+  func nodeProblem(_ problem: NodeProblem) -> Facts.NodeProblem {
+    let consequences = problem.findings.map { facts.findings[$0] }
     var details = details(of: problem)
     details.malfunctions = consequences.filter { $0.isMalfunction && $0.isOngoing }
     var made = Facts.NodeProblem(details)
@@ -25,8 +17,7 @@ extension FactsBuilder {
     made.findings = consequences.map(\.id)
     made.reach = problem.reach.map { link in
       Facts.NodeProblem.Reach(
-        from: node(link.direction.from) ?? "", to: node(link.direction.to) ?? "",
-        distro: link.distro,
+        from: nodeName(link.direction.from), to: nodeName(link.direction.to), distro: link.distro,
         raft: link.raft)
     }
     made.pod = problem.pod
@@ -36,14 +27,14 @@ extension FactsBuilder {
 
   private func id(of problem: NodeProblem) -> String {
     if let outage = problem.pod {
-      return StableID([outage.node, String(outage.began), String(outage.cause == .created)]).text(
-        prefix: "d-")
+      let parts = [outage.node, String(outage.began), String(outage.cause == .created)]
+      return StableID(parts).text(prefix: "d-")
     }
     // The id must stay the same if a broken link later turns out to be an isolated node.
     let first = problem.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
     // A lost majority cites the lines of the outages that make it up.
     let parts = problem.kind == .majorityLost ? [problem.kind.rawValue] : []
-    return id("d-", parts, opener: first)
+    return id(prefix: "d-", parts: parts, opener: first)
   }
 
   /// Gives each problem that still blocks the sync the instances that nodes lack.
@@ -57,28 +48,26 @@ extension FactsBuilder {
     }
   }
 
-  private func details(of one: NodeProblem) -> Facts.NodeProblem.Details {
+  private func details(of problem: NodeProblem) -> Facts.NodeProblem.Details {
     // A peer that does not answer its leader has no logs, so it goes by its address.
-    let silent = one.cause == .raftPort ? one.peers : []
+    let silent = problem.cause == .raftPort ? problem.peers : []
     let peer =
-      one.nodes.first { $0 != one.reporter }.flatMap { node($0) }
-      ?? one.peers.first.map { InputText(String($0.prefix { $0 != ":" })) }
+      problem.nodes.first { $0 != problem.reporter }.flatMap { node($0) }
+      ?? problem.peers.first.map { InputText(String($0.prefix { $0 != ":" })) }
     // Lines without a date may follow the last one that has one.
-    let end = min((one.repairedAt ?? one.ended).milliseconds, facts.span.to ?? .max)
-    let address = one.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
+    let end = min((problem.repairedAt ?? problem.ended).milliseconds, facts.span.upperBound)
+    let address = problem.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
+    let members = clusterState.servers.filter { clusterState.wasMember($0, at: problem.began) }
     var details = Facts.NodeProblem.Details(
-      problem: one, nodes: nodes(one.nodes) + silent.map { InputText($0) },
-      others: nodes(
-        clusterState.servers.filter {
-          !one.nodes.contains($0) && clusterState.wasMember($0, at: one.began)
-        }),
+      problem: problem, nodes: nodes(problem.nodes) + silent.map { InputText($0) },
+      others: nodes(members.filter { !problem.nodes.contains($0) }),
       raftPort: MemberPort.raft.number(of: address),
       isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
       isStandalone: isStandalone, isInPod: isInPod,
-      hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
-      durationMs: max(0, end - one.began.milliseconds),
-      reporter: node(one.reporter), peer: peer, resetPeers: resetPeers(for: one))
-    if let outage = one.pod {
+      hasUnreadMembers: clusterState.unreadMemberCount(at: problem.began) > 0,
+      durationMs: max(0, end - problem.began.milliseconds),
+      reporter: node(problem.reporter), peer: peer, resetPeers: resetPeers(for: problem))
+    if let outage = problem.pod {
       details.consoleError = pods?.errors[outage.console] ?? nil
       details.podClock = clock
     }
@@ -86,49 +75,51 @@ extension FactsBuilder {
   }
 
   /// The request that repairs changed addresses, if all nodes agree on the list that it sends.
-  private func resetPeers(for one: NodeProblem) -> ResetPeersRequest? {
+  private func resetPeers(for problem: NodeProblem) -> ResetPeersRequest? {
+    guard problem.kind == .addressChanged, !problem.isOver, !problem.sparesOfflines else {
+      return nil
+    }
     let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
     // 2.0.4 does not know the command.
     let isTooOld = facts.nodes.contains { $0.version?.value.hasPrefix("2.0.") == true }
-    guard one.kind == .addressChanged, !one.isOver, !one.sparesOfflines, !isTooOld, lists.count == 1
-    else {
-      return nil
-    }
+    guard !isTooOld, lists.count == 1, let members = lists.first else { return nil }
     var api = api
     // Only 3.x has this group.
-    if one.groups.contains("lock_acquire_service_v2") { api.isV3 = true }
-    return lists.first.flatMap { ResetPeersRequest(members: $0, api: api) }
+    if problem.groups.contains("lock_acquire_service_v2") { api.isV3 = true }
+    return ResetPeersRequest(members: members, api: api)
   }
 
-  /// The rows of the member table; logs show which peers miss a node only by the failures that still go on.
-  func members(_ findings: [Finding], _ history: ClusterHistory) -> [Facts.Member] {
-    let ongoing = findings.filter { $0.healed == false }
-    var views = memberViews
-    let addresses = Dictionary(firstOf: zip(clusterState.servers, views.map(\.address)))
-    for loss in ongoing where loss.rule == .memberFlapping && !loss.from.isNone {
-      let (index, peer) = (Int(loss.from.rawValue) - 1, addresses[loss.to] ?? loss.key)
-      guard views.indices.contains(index), views[index].members?[peer] != nil else { continue }
-      views[index].members?[peer] = .down
-    }
-    for index in views.indices where index < facts.nodes.count {
-      views[index].version = facts.nodes[index].version?.value.unredacted
-    }
-    let names = Dictionary(firstOf: zip(views.map(\.address), nodeNames.dropFirst()))
-    let members = ClusterMembers(views)
-    var rows = Facts.Member.all(in: members) { names[$0] ?? InputText($0) }
-    let (group, end) = (RaftGroup(rawValue: members.mainGroup), history.moment)
-    for own in history.nodes {
-      guard let index = rows.firstIndex(where: { $0.node == node(own.node) }),
-        rows[index].role != .outside
-      else { continue }
-      if !own.isRunning(at: end) {
-        (rows[index].role, rows[index].term) = (nil, nil)
-      } else if let group, own.raftOutage(in: group, at: end, asOf: end) != nil {
-        rows[index].role = .noLeader
-      }
-    }
-    // Logs need not show which of the listed addresses is whose, and a node must not get two rows.
-    return rows.contains { $0.address == nil }
-      ? rows.filter { nodeNames.contains($0.node) || !$0.isWell } : rows
+  // MARK: pods
+
+  /// How far back outages are reported if no log was read; as far as logs are fetched.
+  private static let podLookbackMs = OwnDuration.hours(6)
+
+  /// Joins the problems from the logs with the outages since the logs begin.
+  func withPodOutages(_ assessment: LogAssessment) -> (findings: [Finding], problems: [NodeProblem])
+  {
+    guard let pods else { return (assessment.findings, assessment.problems) }
+    let shift = offsetOfAssumedZone(readAt: pods.readAt)
+    let now = pods.readAt + shift
+    // Logs without a volume begin only after the restart.
+    let start = facts.span.from.map { min($0, now) - Tolerance.longestStart }
+    let from = selection.since?.milliseconds ?? start ?? now - Self.podLookbackMs
+    let outages = pods.outages.map { $0.shifted(byMs: shift) }
+      .filter { $0.ended ?? .max >= from && selection.includes(beginning: Instant($0.began)) }
+      .map { outage in (outage, clusterState.servers.first { node($0) == InputText(outage.node) }) }
+    let end = Instant(max(now, facts.span.to ?? now))
+    return assessment.conclusions(with: outages, at: end, clusterState)
+  }
+
+  /// How far the times of logs in an unknown zone are ahead of UTC, if they were being written at `readAt`.
+  ///
+  /// It only places the outages among the lines; the zone stays unknown.
+  private func offsetOfAssumedZone(readAt: Int64) -> Int64 {
+    guard facts.nodes.flatMap(\.zone).allSatisfy({ $0.basis == .assumed }),
+      let newest = facts.nodes.compactMap(\.newest).max()
+    else { return 0 }
+    let stepMs = OwnDuration.minutes(30)
+    let offset = Int64((Double(newest - readAt) / Double(stepMs)).rounded()) * stepMs
+    let wasBeingWritten = abs(newest - readAt - offset) <= OwnDuration.minutes(2)
+    return wasBeingWritten && abs(offset) < CivilCalendar.day ? offset : 0
   }
 }

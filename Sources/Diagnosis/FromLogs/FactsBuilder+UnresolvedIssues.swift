@@ -6,9 +6,9 @@ import Primitives
 extension FactsBuilder {
   /// Converts the unresolved issues for the report.
   ///
-  /// `problems` are the sources of `report.nodeProblems`, in the same order.
-  func unresolvedIssues(_ issues: [UnresolvedIssue], _ problems: [NodeProblem]) -> [Facts
-    .UnresolvedIssue]
+  /// `problems` are the sources of `facts.nodeProblems`, in the same order.
+  func unresolvedIssues(_ issues: [UnresolvedIssue], _ problems: [NodeProblem])
+    -> [Facts.UnresolvedIssue]
   {
     // One time for all, because only issues with equal advice are joined into one task.
     let expiry = issues.compactMap(expiryOfOldConnection).max()
@@ -17,8 +17,7 @@ extension FactsBuilder {
 
   /// When the provider of an instance that is held twice made its new connection; nil for other issues.
   private func reconnectTime(_ issue: UnresolvedIssue) -> Instant? {
-    guard issue.reason == .heldTwice, issue.operation >= 0 else { return nil }
-    let operation = clusterState.operations[issue.operation]
+    guard issue.reason == .heldTwice, let operation = operation(of: issue) else { return nil }
     return clusterState.reconnectTime(of: operation.client) ?? operation.span?.to
   }
 
@@ -47,11 +46,10 @@ extension FactsBuilder {
     return Facts.UnresolvedIssue(
       kind: issue.kind, reason: issue.reason, isCertain: issue.isCertain, verdict: issue.identified,
       subject: details.loggedSubject, nodes: nodes(issue.nodes), since: issue.since.milliseconds,
-      operation: operation(of: issue).map { id(of: $0, subject(Finding.Subject($0))) },
-      cause: plan.obstacle,
+      operation: operation(of: issue).map(id(of:)),
+      cause: plan.obstacle.map { facts.nodeProblems[$0].id },
       observation: .logs(details), repair: .own(plan.remedy),
-      request: plan.request.map { .change($0) },
-      evidence: evidence.ids(issue.evidence))
+      request: plan.request.map { .change($0) }, evidence: evidence.ids(issue.evidence))
   }
 
   private func operation(of issue: UnresolvedIssue) -> Operation? {
@@ -63,20 +61,18 @@ extension FactsBuilder {
     let failed = reconnectTime(issue).map { facts.nodeProblems.nodesDown(around: $0.milliseconds) }
     return Facts.UnresolvedIssue.Details(
       situation: .init(issue, hasHost: named.ip != nil), loggedSubject: named,
-      node: node(issue.operated),
-      sender: name(issue.remote), request: operation(of: issue)?.kind, status: Int(issue.status),
-      candidates: issue.candidates.map(subject), hiddenCount: Int(issue.hidden),
-      failedNode: failed?.count == 1 ? failed?.first : nil,
-      namespace: namespace(issue.subject.service),
-      newNamespace: namespace(issue.twin), nodeCount: clusterState.nodeCount,
-      isStandalone: isStandalone)
+      node: node(issue.operated), sender: name(issue.remote), request: operation(of: issue)?.kind,
+      status: Int(issue.status), candidates: issue.candidates.map(subject),
+      hiddenCount: Int(issue.hidden), failedNode: failed?.count == 1 ? failed?.first : nil,
+      namespace: namespace(issue.subject.service), newNamespace: namespace(issue.twin),
+      nodeCount: clusterState.nodeCount, isStandalone: isStandalone)
   }
 
-  /// A remedy, with the request that carries it out or the id of the node problem that prevents that.
+  /// A remedy, with the request that carries it out or the index of the node problem that prevents that.
   private struct Plan {
     var remedy: Remedy
     var request: OfflineRequest?
-    var obstacle: String?
+    var obstacle: Int?
   }
 
   private func plan(
@@ -85,7 +81,7 @@ extension FactsBuilder {
     var plan = Plan(remedy: Remedy(step: details.situation.step))
     if plan.remedy.step == .askSender { plan.remedy.names = [details.sender].compactMap(\.self) }
     if plan.remedy.step == .alignNamespace { plan.remedy.names = [details.namespace] }
-    let blocked = clusterState.servers.filter { isBlocked($0, problems) }
+    let blocked = blockedNodes(problems)
     if issue.operation >= 0 { planRepetition(of: issue, blocked: blocked, problems, &plan) }
     if issue.reason == .takenOffline, let instance = offlineInstance(of: issue.subject.service),
       let target = target(for: instance, preferring: issue.nodes, avoiding: blocked)
@@ -104,34 +100,28 @@ extension FactsBuilder {
     // A repeated request cannot reach a blocked node either.
     let waiting = lagging.filter(blocked.contains)
     guard waiting.isEmpty else {
-      let obstacle = LogAssessment.obstacle(on: waiting, among: problems)
+      plan.obstacle = problems.obstacle(on: waiting)
       let step: Remedy.Step =
-        switch obstacle.map({ problems[$0].kind }) {
+        switch plan.obstacle.map({ problems[$0].kind }) {
         case nil: .awaitRaft
         case .outsideRaft, .addressChanged, .misconfigured: .awaitRepair
         default: .awaitNode
         }
       plan.remedy = Remedy(step: step, names: nodes(waiting))
-      plan.obstacle = obstacle.map { facts.nodeProblems[$0].id }
       return
     }
-    guard
-      let target = target(for: issue.subject, preferring: issue.nodes, avoiding: blocked + lagging)
-    else {
+    let avoided = blocked + lagging
+    guard let target = target(for: issue.subject, preferring: issue.nodes, avoiding: avoided) else {
       plan.remedy.blockedNodes = nodes(blocked)
-      plan.obstacle = LogAssessment.obstacle(on: blocked, among: problems).map {
-        facts.nodeProblems[$0].id
-      }
+      plan.obstacle = problems.obstacle(on: blocked)
       return
     }
     if issue.reason == .failed, issue.status >= 500, blocked.contains(issue.operated) {
       plan.remedy = Remedy(step: .retryElsewhere, names: nodes([target]))
     }
-    if [.offline, .delete].contains(issue.asked), ![.twin, .unnamed].contains(issue.reason),
-      !issue.isGuess
-    {
-      plan.request = request(for: issue.subject, through: target)
-    }
+    let isInstanceKnown = ![.twin, .unnamed].contains(issue.reason) && !issue.isGuess
+    guard isInstanceKnown, [.offline, .delete].contains(issue.asked) else { return }
+    plan.request = request(for: issue.subject, through: target)
   }
 
   /// An instance of the service that was taken offline and has not left or been put online since.
@@ -140,8 +130,8 @@ extension FactsBuilder {
   private func offlineInstance(of service: ServiceID) -> Finding.Subject? {
     var changed: Set<Facts.Subject> = []
     var offline: [Finding.Subject] = []
-    let accepted = clusterState.operations.of(service).filter { $0.status < 400 }
-    for operation in accepted.sorted(on: { $0.span?.from ?? .distantPast }, by: <).reversed() {
+    let accepted = clusterState.operations.of(service).filter(\.wasAccepted)
+    for operation in accepted.sorted(on: \.start, by: <).reversed() {
       let instance = subject(Finding.Subject(operation))
       if [.online, .register].contains(operation.kind),
         let used = offline.first(where: { $0.instance == operation.instance })
@@ -164,12 +154,14 @@ extension FactsBuilder {
     return name.isEmpty ? "public" : InputText(name)
   }
 
-  /// True if, when the logs end, a node can neither make changes nor receive them.
-  private func isBlocked(_ node: NodeID, _ problems: [NodeProblem]) -> Bool {
+  /// The nodes that can neither make changes nor receive them when the logs end.
+  private func blockedNodes(_ problems: [NodeProblem]) -> [NodeID] {
     let end = clusterState.closing
-    return problems.contains { !$0.isOver && $0.blocksChanges && $0.nodes.contains(node) }
-      || clusterState.history(of: node).raftOutage(in: .instanceMetadata, at: end, asOf: end)
+    return clusterState.servers.filter { node in
+      if problems.obstacle(on: [node]) != nil { return true }
+      return clusterState.history(of: node).raftOutage(in: .instanceMetadata, at: end, asOf: end)
         != nil
+    }
   }
 
   /// A node that can execute a request for the instance.
@@ -179,13 +171,11 @@ extension FactsBuilder {
     let usable = (nodes + clusterState.servers).filter { node in
       guard !blocked.contains(node), clusterState.departure(of: node) == nil else { return false }
       // Up to 2.x the node forwards the request to the one that is responsible for the instance.
-      guard api(of: node) != .v3,
-        let owner = clusterState.owner(of: subject.instance, seenBy: node)
+      guard api(of: node) != .v3, let owner = clusterState.owner(of: subject.instance, seenBy: node)
       else { return true }
       return !blocked.contains(owner)
     }
-    return usable.first { addresses(of: $0).urlHost != nil }
-      ?? usable.first
+    return usable.first { addresses(of: $0).urlHost != nil } ?? usable.first
   }
 
   /// Adds the request to an ongoing finding whose advice is to take its instance offline or put it online.
@@ -194,7 +184,7 @@ extension FactsBuilder {
     guard rules.contains(finding.rule), made.isOngoing, made.severity >= .warning,
       made.verdict >= .likely
     else { return }
-    let blocked = clusterState.servers.filter { isBlocked($0, problems) }
+    let blocked = blockedNodes(problems)
     guard let target = target(for: finding.subject, preferring: finding.affected, avoiding: blocked)
     else { return }
     made.request = request(
@@ -207,8 +197,8 @@ extension FactsBuilder {
   ) -> OfflineRequest? {
     var named = subject(instance)
     if !instance.instance.isNone {
-      named.ip = InputText(
-        clusterState.names.loggedHost(clusterState.names.address(instance.instance)))
+      let names = clusterState.names
+      named.ip = InputText(names.loggedHost(names.address(instance.instance)))
     }
     guard var request = OfflineRequest(named, through: addresses(of: target), api: api(of: target))
     else { return nil }
@@ -229,5 +219,12 @@ extension FactsBuilder {
 
   private func addresses(of id: NodeID) -> [InputText] {
     facts.nodes.first { $0.id == node(id) }?.addresses ?? []
+  }
+}
+
+extension [NodeProblem] {
+  /// The index of the problem that must end before a request can take effect on these nodes.
+  fileprivate func obstacle(on nodes: [NodeID]) -> Int? {
+    lastIndex { !$0.isOver && $0.blocksChanges && $0.nodes.contains(where: nodes.contains) }
   }
 }

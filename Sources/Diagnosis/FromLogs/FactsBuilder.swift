@@ -48,6 +48,19 @@ package final class FactsBuilder {
   private var lastCauses: CauseList = ([], [])
 
   private typealias CauseList = (given: [CandidateCause], converted: [Facts.Cause])
+  typealias ShownRow = (row: WrongListing, finding: Int?)
+
+  /// The results that the options select, before their evidence is numbered.
+  private struct Shown {
+    let findings: [Finding]
+    let problems: [NodeProblem]
+    /// Indices into the results of the operations.
+    let operations: [Int]
+    let issues, retriedClicks: [UnresolvedIssue]
+    let rows: [ShownRow]
+    let calls: [FailedCalls]
+    let records: [InstanceRecord]
+  }
 
   /// Creates a builder for the given cluster state.
   ///
@@ -66,6 +79,9 @@ package final class FactsBuilder {
     id.isNone || Int(id.rawValue) >= nodeNames.count ? nil : nodeNames[Int(id.rawValue)]
   }
 
+  /// The name of a node, or empty if no line names one.
+  func nodeName(_ id: NodeID) -> InputText { node(id) ?? "" }
+
   func name(_ id: NameID) -> InputText? { id.isNone ? nil : InputText(clusterState.names.text(id)) }
 
   func nodes(_ ids: [NodeID]) -> [InputText] {
@@ -73,117 +89,103 @@ package final class FactsBuilder {
   }
 
   /// Builds the facts; a builder can be used only once.
+  ///
+  /// Records are cited and numbered before anything is converted, since the facts refer to them by number.
   package func build(
-    _ assessment: LogAssessment, results operationResults: [OperationResult],
-    texts: some EvidenceLoader
+    _ assessment: LogAssessment, results: [OperationResult], texts: some EvidenceLoader
   ) -> Facts {
-    let (triage, requests) = (assessment.triage, assessment.requests)
-    // An issue lasts until the logs end, so only its start can lie outside the time range.
-    let open = assessment.issues.filter { selection.includes(beginning: $0.since) }
     let concluded = withPodOutages(assessment)
     let standing = concluded.findings.borrowed.filter(retention.shows)
-    facts.api = api
-    facts.isStandalone = isStandalone
-    facts.errorDecisions = errorDecisions(triage)
-    facts.harmless =
-      (facts.harmless + faults.filter { triage.harmlessPatterns.contains($0.pattern) })
-      .sorted { $0.pattern < $1.pattern }
-    var findings: [Finding] = []
-    findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
-    var listed: [Int] = []
-    let shown = operationResults.borrowed.indices {
-      selection.includes($0.operation, under: retention)
+    let shown = select(from: assessment, results, standing: standing, problems: concluded.problems)
+    cite(shown, results)
+    let consumerRecords = citeConsumerRecords(of: shown.records.map(\.key), shown.calls)
+    numberEvidence(texts)
+
+    let table = assessment.listings
+    addErrors(assessment.triage)
+    addPlatformAndStarts()
+    addActivity(assessment)
+    addMembers(findings: standing, history: table.history)
+    addResults(shown, results, table)
+    facts.timelines = shown.records.map {
+      timeline($0, table.history, consumers: consumerRecords[$0.key, default: []])
     }
-    for place in shown where !operationResults[place].findings.isEmpty {
-      let operationResult = operationResults[place]
-      let own = requests.findings(of: operationResult).filter(selection.includes)
-      if operationResult.lostOfflineState != nil {
-        lostOfflineStates.insert(operationResult.operation.id)
-      }
-      if let opener = own.first?.opener {
-        requestKinds[opener.ref] = operationResult.operation.kind
-      }
+    facts.consumers = consumers(shown.calls)
+    facts.status = statusQuery.map { status($0, table.source) }
+    if countsInstances { facts.instanceCounts = instanceCounts(table.source) }
+    recordOmitted(omittedHistoryCount, from: "timelines")
+    recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
+    facts.fillPorts(from: clusterState.ports)
+    facts.setFindings(facts.findings)
+    facts.showsAllTasks = true
+    applyTimeRange(results, assessment)
+    return facts
+  }
+
+  /// Converts the results; each kind refers to the ids of earlier ones.
+  private func addResults(_ shown: Shown, _ results: [OperationResult], _ table: ListingTable) {
+    let index = NodeProblemIndex(shown.problems)
+    facts.findings = findings(shown.findings, shown.problems)
+    facts.nodeProblems = shown.problems.map(nodeProblem)
+    facts.operations = operations(at: shown.operations, in: results, index)
+    facts.unresolvedIssues = unresolvedIssues(shown.issues, shown.problems)
+    facts.retriedClicks = unresolvedIssues(shown.retriedClicks, shown.problems)
+    facts.wrongListings = wrongListings(shown.rows, at: table.history.moment, index)
+    addMissingInstances(shown.problems)
+  }
+
+  // MARK: selecting
+
+  private func select(
+    from assessment: LogAssessment, _ results: [OperationResult], standing: [Finding],
+    problems: [NodeProblem]
+  ) -> Shown {
+    let places = results.borrowed.indices { selection.includes($0.operation, under: retention) }
+    var findings: [Finding] = []
+    findings.reserveCapacity(results.reduce(standing.count) { $0 + $1.findings.count })
+    for place in places where !results[place].findings.isEmpty {
+      let result = results[place]
+      let own = assessment.requests.findings(of: result).filter(selection.includes)
+      if result.lostOfflineState != nil { lostOfflineStates.insert(result.operation.id) }
+      if let opener = own.first?.opener { requestKinds[opener.ref] = result.operation.kind }
       findings += own
     }
     findings += standing.borrowed.filter(selection.includes)
     truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
-    let shownProblems = nodeProblems(
-      concluded.problems.filter(retention.shows), findings)
+    var rows = shownRows(of: assessment.listings, findings)
+    truncate(&rows, "wrongListings", on: { $0.row.end }, by: >)
+    let calls = findings.compactMap(\.calls)
+    // Problems are derived from all node and link findings, including those that filters exclude.
+    let problems = problems.filter(retention.shows).filter(selection.includes)
+    return Shown(
+      findings: findings, problems: LogAssessment.attributing(findings, to: problems),
+      operations: listedOperations(among: places, in: results, findings),
+      issues: assessment.issues.filter(selection.includes),
+      retriedClicks: assessment.requests.retried.filter(selection.includes), rows: rows,
+      calls: calls, records: drawnRecords(of: assessment.listings, rows.map(\.row), calls))
+  }
+
+  /// The indices of the operations that are listed individually; routine ones that no finding cites are only counted.
+  private func listedOperations(
+    among places: [Int], in results: [OperationResult], _ findings: [Finding]
+  ) -> [Int] {
     let cited = Set(findings.compactMap { $0.opener?.ref })
-    for place in shown {
-      if operationResults.borrowed.withElement(at: place, { isListed($0.operation, cited) }) {
+    func isListed(_ result: OperationResult) -> Bool {
+      switch result.operation.kind {
+      case .offline, .online, .delete, .deregister, .write, .update: true
+      default: cited.contains(result.operation.opener.evidence)
+      }
+    }
+    var listed: [Int] = []
+    for place in places {
+      if results.borrowed.withElement(at: place, isListed) {
         listed.append(place)
       } else {
-        facts.uncited[operationResults[place].operation.kind, default: 0] += 1
+        facts.uncited[results[place].operation.kind, default: 0] += 1
       }
     }
-    truncate(
-      &listed, "operations", on: { operationResults[$0].operation.span?.from ?? .distantPast },
-      by: <)
-    (evidence.maxCount, evidence.earlierCount) = (maxListLength, earlierEvidenceCount)
-    for one in shownProblems { evidence.cite(one.evidence) }
-    let retried = assessment.requests.retried.filter { selection.includes(beginning: $0.since) }
-    for one in open + retried { evidence.cite(one.evidence) }
-    cite(listed, operationResults, findings)
-    let calls = findings.compactMap(\.calls)
-    let (table, history) = (assessment.listings, assessment.listings.history)
-    var rows = shownRows(of: table, findings)
-    truncate(&rows, "wrongListings", on: { $0.row.to ?? .distantFuture }, by: >)
-    for (row, _) in rows { evidence.cite(row.evidence) }
-    let strips = drawnRecords(of: table, rows.map(\.row), calls)
-    for one in strips {
-      for track in one.tracks {
-        for step in track.steps { evidence.cite(step.evidence) }
-      }
-    }
-    let consumerRecords = consumerRecords(of: strips.map(\.key), calls)
-    for (_, example) in examples.sorted(by: { $0.key < $1.key }) {
-      evidence.addExample(example.ref, of: example.node)
-    }
-    facts.evidence = evidence.assignNumbers(texts, nodeNames: nodeNames)
-    for (place, example) in examples { facts.unmatched[place].example = evidence.id(example.ref) }
-    recordTruncation(maxListLength + evidence.leftOut, "evidence")
-    let namedFindings = numbered(findings, shownProblems)
-    facts.nodeProblems = shownProblems.map { nodeProblem($0, namedFindings) }
-    facts.operations = operations(listed, operationResults, shownProblems)
-    facts.members = members(standing, history)
-    addActivity(assessment)
-    facts.unreadMemberCount = max(
-      0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
-    facts.unresolvedIssues = unresolvedIssues(open, shownProblems)
-    facts.retriedClicks = unresolvedIssues(retried, shownProblems)
-
-    facts.timelines = strips.map { timeline($0, history) }
-    facts.wrongListings = wrongListings(rows, of: table, namedFindings, shownProblems)
-    addMissingInstances(shownProblems)
-    if omittedHistoryCount > 0 { facts.omittedCounts["timelines"] = omittedHistoryCount }
-    if clusterState.consumers.omitted > 0 {
-      facts.omittedCounts["consumerLists"] = clusterState.consumers.omitted
-    }
-    facts.shutdown = clusterState.shutdown?.milliseconds
-    facts.consumers = consumers(calls)
-    for (index, instance) in strips.map(\.key).enumerated() {
-      let histories = consumerRecords[instance]?.map { self.history($0, of: instance.service) }
-      facts.timelines[index].consumers = histories ?? []
-    }
-    facts.status = statusQuery.map { status($0, table.source) }
-    if countsInstances { facts.instanceCounts = instanceCounts(table.source) }
-    facts.gaveUpStarting = clusterState.gaveUpStarting
-    facts.starting = clusterState.primaryNodes.compactMap { node in
-      clusterState.state(of: node).unfinishedStart.map {
-        (nodeNames[Int(node.rawValue)], $0.milliseconds)
-      }
-    }
-    for node in clusterState.primaryNodes {
-      facts.lastStarts[nodeNames[Int(node.rawValue)]] =
-        clusterState.state(of: node).hasLastStartWorked
-    }
-    facts.findings = consume namedFindings
-    facts.fillPorts(from: clusterState.ports)
-    facts.setFindings(facts.findings)
-    facts.showsAllTasks = true
-    applyTimeRange(operationResults, assessment)
-    return facts
+    truncate(&listed, "operations", on: { results[$0].operation.start }, by: <)
+    return listed
   }
 
   /// Truncates a list to the `maxListLength` elements that sort first, preserving their original order.
@@ -192,60 +194,36 @@ package final class FactsBuilder {
     by isBefore: (Key, Key) -> Bool
   ) {
     guard list.count > maxListLength else { return }
-    recordTruncation(list.count, name)
+    recordOmitted(list.count - maxListLength, from: name)
     let keys = list.map(key)
     let first = list.indices.sorted { isBefore(keys[$0], keys[$1]) }.prefix(maxListLength)
     list = first.sorted().map { list[$0] }
   }
 
-  private func recordTruncation(_ count: Int, _ name: String) {
-    if count > maxListLength { facts.omittedCounts[name] = count - maxListLength }
+  private func recordOmitted(_ count: Int, from list: String) {
+    if count > 0 { facts.omittedCounts[list] = count }
   }
 
-  /// True if the report lists the operation individually: an offline, online, delete, deregister, write or weight
-  /// update, or one that a finding cites.
-  private func isListed(_ operation: Operation, _ cited: Set<RecordRef>) -> Bool {
-    switch operation.kind {
-    case .offline, .online, .delete, .deregister, .write, .update: true
-    default: cited.contains(operation.opener.evidence)
-    }
-  }
+  // MARK: evidence
 
-  /// Converts the operations at the given indices, sorted by request time and then by id.
-  private func operations(
-    _ listed: [Int], _ all: [OperationResult], _ problems: [NodeProblem]
-  )
-    -> [Facts.Operation]
-  {
-    let problems = NodeProblemIndex(problems)
-    let keyed = listed.map { place in
-      all.borrowed.withElement(at: place) {
-        (
-          began: ($0.operation.requested ?? $0.operation.executed)?.from ?? Instant(0),
-          id: id(of: $0.operation, subject(Finding.Subject($0.operation))), place: place
-        )
-      }
-    }
-    return keyed.sorted(by: <).map { key in
-      all.borrowed.withElement(at: key.place) { operation($0, id: key.id, problems) }
-    }
-  }
-
-  /// Registers the evidence of findings and operations.
-  ///
-  /// The first record of each is registered first, so that it survives if the list is truncated.
-  private func cite(
-    _ listed: [Int], _ operationResults: [OperationResult], _ findings: [Finding]
-  ) {
-    for finding in findings {
+  /// Cites the most important records first, so that they survive if the list is truncated.
+  private func cite(_ shown: Shown, _ results: [OperationResult]) {
+    evidence.maxCount = maxListLength
+    for problem in shown.problems { evidence.cite(problem.evidence) }
+    for issue in shown.issues + shown.retriedClicks { evidence.cite(issue.evidence) }
+    for finding in shown.findings {
       if let first = finding.opener ?? finding.evidence.first { evidence.cite(first) }
     }
-    for place in listed { evidence.cite(Citation(operationResults[place].operation.opener)) }
-    for finding in findings {
+    for place in shown.operations { evidence.cite(Citation(results[place].operation.opener)) }
+    for finding in shown.findings {
       evidence.cite(finding.evidence)
       for cause in finding.alternatives { evidence.cite(cause.evidence) }
     }
-    for place in listed { operationResults.borrowed.withElement(at: place, cite) }
+    for place in shown.operations { results.borrowed.withElement(at: place, cite) }
+    for (row, _) in shown.rows { evidence.cite(row.evidence) }
+    for track in shown.records.lazy.flatMap(\.tracks) {
+      for step in track.steps { evidence.cite(step.evidence) }
+    }
   }
 
   private func cite(_ result: OperationResult) {
@@ -257,6 +235,16 @@ package final class FactsBuilder {
     for cause in result.differential where !cause.evidence.isEmpty { evidence.cite(cause.evidence) }
     for candidate in result.operation.candidates { evidence.cite(candidate.evidence) }
   }
+
+  private func numberEvidence(_ texts: some EvidenceLoader) {
+    facts.evidence = evidence.assignNumbers(
+      after: earlierEvidenceCount, examples: examples.sorted { $0.key < $1.key }.map(\.value),
+      texts, nodeNames: nodeNames)
+    for (place, example) in examples { facts.unmatched[place].example = evidence.id(example.ref) }
+    recordOmitted(evidence.leftOut, from: "evidence")
+  }
+
+  // MARK: causes
 
   func convertCauses(_ list: [CandidateCause]) -> [Facts.Cause] {
     let list = isStandalone ? list.filter { !$0.name.needsCluster } : list
@@ -277,45 +265,5 @@ package final class FactsBuilder {
     lastCauses = (list, made)
     causes[checksum, default: []].append(lastCauses)
     return made
-  }
-
-  // MARK: ids
-
-  /// Adds what identifies a record, wherever its file lies.
-  func append(_ citation: Citation?, to id: inout StableID) {
-    guard let citation else { return }
-    id.append(node(citation.node)?.unredacted ?? "")
-    id.append(citation.log.name)
-    id.append(String(citation.written.milliseconds))
-    id.append(hexadecimal: citation.digest)
-    id.append(String(citation.ordinal))
-  }
-
-  /// The stable id of something that begins with a record.
-  func id(_ prefix: String, _ parts: [String], opener: Citation?) -> String {
-    var id = StableID(parts)
-    append(opener, to: &id)
-    return id.text(prefix: prefix)
-  }
-
-  private func numbered(_ findings: [Finding], _ problems: [NodeProblem]) -> [Facts
-    .Finding]
-  {
-    var seen: [String: Int] = [:]
-    return findings.borrowed.map { finding in
-      var made = self.finding(finding)
-      if finding.rule == .pushFailed { made.subscriber = InputText(finding.key) }
-      if !finding.instances.isEmpty { addInstances(of: finding, to: &made) }
-      made.recurredAt = finding.logged?.recurredAt?.milliseconds
-      if let calls = finding.calls { addFailedCalls(calls, to: &made) }
-      made.addBug(
-        on: clusterState.nodeCount > 0 ? version(of: finding.affected.first ?? .none) : nil)
-      addRequest(to: &made, for: finding, problems)
-      // Two findings of one rule from one record about different nodes.
-      let count = seen[made.id, default: 0]
-      seen[made.id] = count + 1
-      if count > 0 { made.id += "-\(count + 1)" }
-      return made
-    }
   }
 }

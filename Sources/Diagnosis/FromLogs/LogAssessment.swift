@@ -46,11 +46,11 @@ package struct LogAssessment {
     _ context: Context = Context()
   ) {
     var settled = standing.borrowed.map { finding in
-      var one = finding.healedIfQuiet(clusterState)
-      if context.isDoubtful(finding) {
-        (one.verdict, one.severity) = (.possible, min(one.severity, .notice))
-      }
-      return one
+      var settled = finding.healedIfQuiet(clusterState)
+      guard context.isDoubtful(finding) else { return settled }
+      settled.verdict = .possible
+      settled.severity = min(settled.severity, .notice)
+      return settled
     }
     settled.removeAll(where: context.isRejected)
     collections = clusterState.collections
@@ -69,14 +69,13 @@ package struct LogAssessment {
       ? UnresolvedIssues.of(requests, detected, problems: problems, clusterState) : []
     listings = ListingTable(records, isAsked: context.isAsked)
     let ofOperations = results.borrowed.filter { !$0.findings.isEmpty }.flatMap(requests.findings)
-    let isUsable = { (one: Finding) in
-      context.comparesNodes && !context.isRejected(one) && !context.isDoubtful(one)
+    func isUsable(_ finding: Finding) -> Bool {
+      context.comparesNodes && !context.isRejected(finding) && !context.isDoubtful(finding)
     }
     malfunctions = listings.malfunctions(besides: detected).filter(isUsable)
-    listingFindings =
-      malfunctions + listings.dropFindings(besides: issues).filter(isUsable)
-      + listings.findings(besides: ofOperations + detected + malfunctions, issues: issues).filter(
-        isUsable)
+    let drops = listings.dropFindings(besides: issues)
+    let others = listings.findings(besides: ofOperations + detected + malfunctions, issues: issues)
+    listingFindings = malfunctions + (drops + others).filter(isUsable)
     findings = listings.removingRestated(detected, by: malfunctions) + listingFindings
   }
 
@@ -91,22 +90,25 @@ package struct LogAssessment {
   ) -> [Finding] {
     var all = detectors.standing(at: now, latest: latest)
     let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
+    // A peer that keeps reporting was not lost, but removed from the list.
+    func isRemovedPeer(_ loss: Finding) -> Bool {
+      guard loss.rule == .memberFlapping, loss.variant == .list, loss.to.isNone else {
+        return false
+      }
+      return strangers.contains { stranger in
+        stranger.detail == loss.detail && stranger.ended >= loss.began
+          && stranger.began <= loss.ended
+      }
+    }
     let firstStarts = detectors.firstStarts
     all.removeAll { finding in
       let node = finding.opener?.node ?? .none
-      if frozen[node] != nil { return true }
-      // A peer that keeps reporting was not lost, but removed from the list.
-      if finding.rule == .memberFlapping, finding.variant == .list, finding.to.isNone,
-        strangers.contains(where: {
-          $0.detail == finding.detail && $0.ended >= finding.began && $0.began <= finding.ended
-        })
-      {
-        return true
-      }
+      if frozen[node] != nil || isRemovedPeer(finding) { return true }
       guard let start = firstStarts[node] else { return false }
       return finding.ended <= start.upperBound && startSymptoms.contains(finding.rule)
     }
-    return frozen.isEmpty ? all : all + frozen.sorted { $0.key < $1.key }.flatMap(\.value)
+    all += frozen.sorted { $0.key < $1.key }.flatMap(\.value)
+    return all
   }
 
   /// Lowers to a notice what the nodes log about each other during maintenance; harm to instances keeps its severity.
@@ -116,11 +118,11 @@ package struct LogAssessment {
     guard problems.borrowed.contains(where: { $0.isPlanned }) else { return findings }
     let index = NodeProblemIndex(problems)
     return findings.borrowed.map { finding in
-      var one = finding
+      var excused = finding
       if finding.severity > .notice, finding.isSideEffectOfMaintenance(among: index) {
-        one.severity = .notice
+        excused.severity = .notice
       }
-      return one
+      return excused
     }
   }
 
@@ -142,9 +144,9 @@ package struct LogAssessment {
   {
     var all = problems
     let index = NodeProblemIndex(problems)
-    let causes = findings.borrowed.map {
-      $0.rule == .providersVanished
-        ? cause(ofDrops: $0, among: problems) : NodeProblemFinder.cause(of: $0, among: index)
+    let causes = findings.borrowed.map { finding in
+      if finding.rule == .providersVanished { return cause(ofDrops: finding, among: problems) }
+      return NodeProblemFinder.cause(of: finding, among: index)
     }
     for case (let place, let cause?) in causes.enumerated() { all[cause].findings.append(place) }
     return all
@@ -152,16 +154,10 @@ package struct LogAssessment {
 
   /// Instances that are still dropped when their fault is over are a task of their own.
   private static func cause(ofDrops finding: Finding, among problems: [NodeProblem]) -> Int? {
-    problems.lastIndex {
-      $0.nodes == finding.affected && $0.blocks(.clients) && $0.isOver == (finding.healed != false)
-        && $0.lasts(at: finding.began, within: NacosTiming.beatTimeout)
-    }
-  }
-
-  /// The index of the problem that must end before a request can take effect on these nodes.
-  package static func obstacle(on nodes: [NodeID], among problems: [NodeProblem]) -> Int? {
-    problems.lastIndex {
-      !$0.isOver && $0.blocksChanges && $0.nodes.contains(where: nodes.contains)
+    problems.lastIndex { problem in
+      guard problem.nodes == finding.affected, problem.blocks(.clients) else { return false }
+      return problem.isOver == (finding.healed != false)
+        && problem.lasts(at: finding.began, within: NacosTiming.beatTimeout)
     }
   }
 }

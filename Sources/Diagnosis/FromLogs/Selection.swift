@@ -1,5 +1,5 @@
 import Analysis
-import Detectors
+package import Detectors
 package import Primitives
 
 /// The findings and the time range that the options of a run select.
@@ -21,6 +21,10 @@ package struct Selection {
   var hasTimeRange: Bool { since != nil || until != nil }
   var hasAllRules: Bool { only.isEmpty && skip.isEmpty }
 
+  /// An issue lasts until the logs end, so only its start can lie outside the time range.
+  func includes(_ issue: UnresolvedIssue) -> Bool { includes(beginning: issue.since) }
+  func includes(_ problem: NodeProblem) -> Bool { includes(from: problem.began, to: problem.ended) }
+
   /// True if something that begins then, and may last for ever, reaches into the time range.
   func includes(beginning began: Instant) -> Bool { began <= until ?? .distantFuture }
 
@@ -37,5 +41,57 @@ package struct Selection {
   func includes(_ operation: Operation, under retention: Retention) -> Bool {
     guard retention.shows(operation), let span = operation.span else { return false }
     return includes(from: span.from, to: span.to)
+  }
+}
+
+// What `--since` and `--until` leave out of a report.
+extension FactsBuilder {
+  /// True if the selection leaves something out, so that only the whole facts can number the incidents.
+  package func hidesAnything(of assessment: LogAssessment, results: [OperationResult]) -> Bool {
+    guard selection.hasTimeRange || !selection.hasAllRules else { return false }
+    guard pods == nil, assessment.findings.allSatisfy(selection.includes),
+      assessment.issues.allSatisfy(selection.includes),
+      assessment.problems.allSatisfy(selection.includes)
+    else { return true }
+    return !results.allSatisfy { result in
+      selection.includes(result.operation, under: retention)
+        && result.findings.allSatisfy(selection.includes)
+    }
+  }
+
+  func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {
+    guard selection.hasTimeRange else { return }
+    let all = assessment.findings + results.flatMap { assessment.requests.findings(of: $0) }
+    let hidden = all.filter { !selection.includes(from: $0.began, to: $0.ended) }
+    // A bound outside the logs is no filter.
+    if let since = selection.since, since.milliseconds <= facts.span.lowerBound,
+      !hidden.contains(where: { $0.ended < since })
+    {
+      facts.filters.removeAll { $0.option == "--since" }
+    }
+    if let until = selection.until, until.milliseconds >= facts.span.upperBound,
+      !hidden.contains(where: { $0.began > until })
+    {
+      facts.filters.removeAll { $0.option == "--until" }
+    }
+    facts.selectedSpan = selectedSpan
+    if let until = selection.until, let end = facts.span.to, until.milliseconds < end {
+      facts.until = until.milliseconds
+    }
+  }
+
+  /// The requested range, widened to the whole of each reported problem.
+  ///
+  /// Logged errors and findings about the logs are not drawn, and often span all of the logs.
+  private var selectedSpan: Facts.Interval {
+    let drawn = facts.findings.filter {
+      !$0.isLoggedError && $0.knownRule?.descriptor.topic != .logs
+    }
+    let intervals =
+      drawn.map(\.interval) + facts.nodeProblems.map(\.interval)
+      + facts.unresolvedIssues.map { Facts.Interval(from: $0.since, to: facts.span.to) }
+    return Facts.Interval(
+      from: selection.since.map { intervals.compactMap(\.from).reduce($0.milliseconds, min) },
+      to: selection.until.map { intervals.compactMap(\.to).reduce($0.milliseconds, max) })
   }
 }
