@@ -5,31 +5,30 @@ import Primitives
 extension Diagnosis {
   /// The part about one incident; nil if it has none of that number.
   package func only(incident number: Int) -> Diagnosis? {
-    guard let incident = incidents.first(where: { $0.number == number }) else {
-      return nil
-    }
+    guard let incident = incidents.first(where: { $0.number == number }) else { return nil }
     let ids = Set(incident.memberIDs)
     let cited = Set(incident.operations.flatMap(\.evidence))
     let places = Dictionary(grouping: incident.subjects, by: \.serviceOnly)
     func isAffected(_ subject: Facts.Subject) -> Bool {
       places[subject.serviceOnly]?.contains { $0.ip == nil || $0.isSame(as: subject) } == true
     }
-    var copy = facts
     // Remarks on its requests say what was ruled out.
-    copy.findings.removeAll {
-      !ids.contains($0.id) && ($0.severity > .info || cited.isDisjoint(with: $0.evidence))
+    func isRemark(_ finding: Facts.Finding) -> Bool {
+      finding.severity <= .info && !cited.isDisjoint(with: finding.evidence)
     }
-    copy.operations.removeAll {
-      !ids.contains($0.id)
-        && ($0.hasLag || !isAffected($0.subject)
-          || !incident.overlaps(from: $0.began, to: $0.began))
+    var copy = facts
+    copy.findings.removeAll { !ids.contains($0.id) && !isRemark($0) }
+    copy.operations.removeAll { operation in
+      if ids.contains(operation.id) { return false }
+      guard !operation.hasLag, isAffected(operation.subject) else { return true }
+      return !incident.overlaps(from: operation.began, to: operation.began)
     }
     copy.timelines.removeAll { !isAffected($0.subject) }
-    (copy.nodeProblems, copy.unresolvedIssues) = (incident.nodeProblems, incident.unresolvedIssues)
-    for index in copy.nodeProblems.indices {
-      copy.nodeProblems[index].findings.removeAll { !ids.contains($0) }
-    }
-    (copy.wrongListings, copy.uncited) = (incident.wrongListings, [:])
+    copy.nodeProblems = incident.nodeProblems
+    copy.removeConsequences { !ids.contains($0) }
+    copy.unresolvedIssues = incident.unresolvedIssues
+    copy.wrongListings = incident.wrongListings
+    copy.uncited = [:]
     // Otherwise the answer would say that all nodes were healthy.
     if copy.nodeProblems.isEmpty, !facts.nodeProblems.isEmpty { copy.includesNodeProblems = false }
     copy.unfilteredNumbers = numbers
@@ -68,7 +67,6 @@ extension Diagnosis {
     }
     return Diagnosis(part)
   }
-
 }
 
 extension Facts {

@@ -47,9 +47,11 @@ extension Facts {
     }
     var places: [String: Int] = [:]
     var causes: [String: Int] = [:]
-    for one in nodeProblems {
-      places[one.id] = place(one.kind?.rawValue ?? "", one.nodes)
-      for finding in one.findings where causes[finding] == nil { causes[finding] = places[one.id] }
+    for problem in nodeProblems {
+      places[problem.id] = place(problem.kind?.rawValue ?? "", problem.nodes)
+      for finding in problem.findings where causes[finding] == nil {
+        causes[finding] = places[problem.id]
+      }
     }
     for finding in findings {
       let isLeft = finding.isAboutInstance && finding.healed == false
@@ -91,27 +93,24 @@ extension Facts {
     return copy
   }
 
-  /// A copy of the report without the findings and node problems with these ids.
+  /// The facts without the findings and node problems with these ids.
   package func without(_ ids: Set<String>) -> Facts {
     guard !ids.isEmpty else { return self }
-    var copy = without(findings: ids)
+    var copy = self
     copy.nodeProblems.removeAll { ids.contains($0.id) }
-    for place in copy.nodeProblems.indices {
-      copy.nodeProblems[place].findings.removeAll { ids.contains($0) }
+    copy.removeConsequences(where: ids.contains)
+    copy.findings.removeAll { ids.contains($0.id) }
+    // A known cause does not excuse a request that a node still contradicts.
+    copy.wrongListings.removeAll { row in
+      if let cause = row.cause, ids.contains(cause) { return row.isOver || row.operations.isEmpty }
+      return row.finding.map(ids.contains) == true
     }
     return copy
   }
 
-  /// A copy of the report with these findings removed.
-  package func without(findings ids: Set<String>) -> Facts {
-    var copy = self
-    copy.findings.removeAll { ids.contains($0.id) }
-    // A known cause does not excuse a request that a node still contradicts.
-    copy.wrongListings.removeAll { row in
-      row.cause.map(ids.contains) == true
-        ? row.isOver || row.operations.isEmpty : row.finding.map(ids.contains) == true
-    }
-    return copy
+  /// Removes ids from the findings that the node problems caused.
+  mutating func removeConsequences(where isRemoved: (String) -> Bool) {
+    for index in nodeProblems.indices { nodeProblems[index].findings.removeAll(where: isRemoved) }
   }
 }
 

@@ -2,26 +2,26 @@ import Analysis
 import Detectors
 package import Primitives
 
-// Narrows a report to one instance, service, client, node or application.
+// Narrows the facts to one instance, service, client, node or application.
 extension Facts {
-  /// The names of the consumers that the report is narrowed to.
+  /// The names of the consumers that the facts are narrowed to.
   package var askedConsumers: Set<InputText> {
     Set(askedName.map(consumers(named:))?.map(\.name) ?? [])
   }
 
   package func consumers(named word: InputText) -> [Consumer] { consumers.named(word) }
 
-  /// True if the report has an ip, ip:port, service, client, node or application of that name.
+  /// True if the facts have an ip, ip:port, service, client, node or application of that name.
   package func mentions(_ word: InputText) -> Bool {
-    nodes.contains { $0.id == word } || findings.contains { $0.names.contains(word) }
-      || applications.contains(word) || !consumers(named: word).isEmpty
-      || !subjects(named: word).isEmpty
+    let writers = nodes.map(\.id) + applications
+    return writers.contains(word) || findings.contains { $0.names.contains(word) }
+      || !consumers(named: word).isEmpty || !subjects(named: word).isEmpty
   }
 
   /// Up to three services, nodes or applications that a mistyped `word` may stand for, nearest first.
   ///
-  /// An address gets no suggestion, because a similar address is another instance. A report without a status
-  /// lacks the healthy services, which `services` can supply.
+  /// An address gets no suggestion, because a similar address is another instance. Facts without a status
+  /// lack the healthy services, which `services` can supply.
   package func names(similarTo word: InputText, including services: [InputText] = []) -> [InputText]
   {
     let known = (status?.serviceNames ?? []).union(allSubjects.compactMap(\.service))
@@ -58,110 +58,143 @@ extension Facts {
   package func subjects(named word: InputText) -> Set<Subject> {
     let all = allSubjects
     let exact = all.filter { $0.names.contains(word) }
-    guard let port = word.port else { return exact }
+    guard word.port != nil else { return exact }
     let services = Set(exact.map(\.serviceOnly))
-    return exact.union(
-      all.filter { subject in
-        var completed = subject
-        completed.port = subject.port ?? port
-        return completed.address == word
-          && (exact.isEmpty || services.contains(subject.serviceOnly))
-      })
+    let portless = all.filter { $0.port == nil && $0.mayHave(address: word) }
+    return exact.union(portless.filter { exact.isEmpty || services.contains($0.serviceOnly) })
   }
 
   /// The instances that these consumers listed for too long.
-  private func subjects(keptBy consumers: Set<InputText>) -> Set<Subject> {
+  fileprivate func subjects(keptBy consumers: Set<InputText>) -> Set<Subject> {
     let kept = timelines.filter { timeline in
-      timeline.consumers.contains {
-        consumers.contains($0.name)
-          && !$0.stalePeriods(timeline.withdrawnPeriods, end: span.to).isEmpty
-      }
+      timeline.consumers.lazy.filter { consumers.contains($0.name) }
+        .contains { !$0.stalePeriods(timeline.withdrawnPeriods, end: span.to).isEmpty }
     }
+    guard !kept.isEmpty else { return [] }
     let byIP = Dictionary(grouping: kept.map(\.subject), by: \.ip)
-    return kept.isEmpty
-      ? [] : allSubjects.filter { byIP[$0.ip]?.contains(where: $0.isSame) == true }
+    return allSubjects.filter { byIP[$0.ip, default: []].contains(where: $0.isSame) }
+  }
+}
+
+/// Selects the facts about a word, with the node problems and unidentified console actions that may affect it.
+private struct NameFilter {
+  private let facts: Facts
+  private let word: InputText
+  private let isNode: Bool
+  private let consumers: Set<InputText>
+  /// The subjects that the word itself names.
+  private let named: Set<Facts.Subject>
+  /// Those, and the instances that the consumers listed for too long.
+  private let subjects: Set<Facts.Subject>
+  private let services: Set<Facts.Subject>
+
+  init(_ facts: Facts, about word: InputText) {
+    self.facts = facts
+    self.word = word
+    isNode = facts.nodes.contains { $0.id == word }
+    consumers = Set(facts.consumers(named: word).map(\.name))
+    named = facts.subjects(named: word)
+    subjects = named.union(facts.subjects(keptBy: consumers))
+    services = Set(subjects.map(\.serviceOnly))
   }
 
-  /// The part of the report about `word`, with the node problems and unidentified console actions that may affect it.
   /// - Complexity: O(findings + operations)
-  fileprivate func about(_ word: InputText, numbers: IncidentNumbers) -> Facts {
-    let isNode = nodes.contains { $0.id == word }
-    let asked = Set(consumers(named: word).map(\.name))
-    let ownSubjects = subjects(named: word)
-    let named = ownSubjects.union(subjects(keptBy: asked))
-    let usedNodes = Set(consumers(named: word).compactMap(\.node))
-    let services = Set(named.map(\.serviceOnly))
-    let open =
-      unresolvedIssues.filter { one in
-        if isNode { return one.nodes.contains(word) || named.contains(one.subject) }
-        let mayBeMeant =
-          one.operation != nil && one.subject.ip == nil
-          && (one.subject.service == nil || services.contains(one.subject.serviceOnly))
-        return named.contains(one.subject) || mayBeMeant
-      }
-      + clicks(
-        among: retriedClicks,
-        stillOpenOn: ownSubjects.filter { $0.ip != nil && !$0.serviceOnly.names.contains(word) })
-    let operations = operations.filter {
-      !named.isDisjoint(with: $0.subjects) || $0.requestedAt?.node == word
+  func narrowed(keeping numbers: IncidentNumbers) -> Facts {
+    var part = facts
+    part.unresolvedIssues = facts.unresolvedIssues.filter(includes) + clicksStillOpen
+    part.operations.removeAll {
+      subjects.isDisjoint(with: $0.subjects) && $0.requestedAt?.node != word
     }
+    part.wrongListings.removeAll { !subjects.contains($0.subject) && $0.node != word }
     var kept = Set(
-      findings.filter { finding in
-        // The failed calls of other consumers do not answer a question about this one.
-        (finding.calls == nil ? named : ownSubjects).contains(finding.subject)
-          || finding.names.contains { $0 == word || asked.contains($0) }
-          || finding.calls?.instance == word
-          || finding.instances.contains { ownSubjects.contains($0.subject) }
-          || !ownSubjects.isDisjoint(with: finding.emptyServices)
-      }.map(\.id))
-    let rows = wrongListings.filter { named.contains($0.subject) || $0.node == word }
-    kept.formUnion(rows.compactMap(\.finding))
-    let causes = Set(
-      operations.flatMap(\.effects).compactMap(\.lag?.cause) + rows.compactMap(\.cause))
-    let problems = nodeProblems.filter { one in
-      one.nodes.contains(word) || !kept.isDisjoint(with: one.findings) || causes.contains(one.id)
-        || !one.isOver && (!named.isEmpty || !usedNodes.isDisjoint(with: one.nodes))
+      facts.findings.filter(includes).map(\.id) + part.wrongListings.compactMap(\.finding))
+    part.nodeProblems = nodeProblems(behind: part, findings: kept)
+    if !subjects.isEmpty {
+      let explainedElsewhere = facts.consequenceIDs.subtracting(part.consequenceIDs)
+      let faults = facts.findings.filter(isOpenNodeFault).map(\.id)
+      kept.formUnion(faults.filter { !explainedElsewhere.contains($0) })
     }
-    if !named.isEmpty {
-      let explainedElsewhere = consequenceIDs.subtracting(problems.flatMap(\.findings))
-      kept.formUnion(
-        Set(findings.filter(isOpenNodeFault).map(\.id)).subtracting(explainedElsewhere))
-    }
-    var copy = without(findings: Set(findings.map(\.id)).subtracting(kept))
-    (copy.unresolvedIssues, copy.operations, copy.nodeProblems) = (open, operations, problems)
-    (copy.wrongListings, copy.unfilteredNumbers) = (rows, numbers)
-    for index in problems.indices {
-      copy.nodeProblems[index].findings.removeAll { !kept.contains($0) }
-      if !isNode {
-        copy.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) }
-      }
-    }
-    copy.timelines = timelines.compactMap { timeline in
-      let own = timeline.consumers.filter { asked.contains($0.name) }
-      var timeline = timeline
-      timeline.consumers = own + timeline.consumers.filter { !asked.contains($0.name) }
-      return isNode && asked.isEmpty || named.contains(timeline.subject) || !own.isEmpty
-        ? timeline : nil
-    }
-    if !isNode {
-      for index in copy.findings.indices {
-        copy.findings[index].instances.removeAll { !named.contains($0.subject) }
-        copy.findings[index].emptyServices.removeAll { !services.contains($0) }
-      }
-      let listed = Set(services.map(\.listedService))
-      copy.instanceCounts?.services.removeAll { !listed.contains($0.subject) }
-    }
-    (copy.uncited, copy.askedName) = ([:], word)
+    part.findings.removeAll { !kept.contains($0.id) }
+    part.removeConsequences { !kept.contains($0) }
+    part.timelines = facts.timelines.compactMap(narrowed)
+    if !isNode { removeOtherInstances(from: &part) }
+    part.uncited = [:]
+    part.askedName = word
+    part.unfilteredNumbers = numbers
     // Otherwise the answer would say that all nodes were healthy.
-    if problems.isEmpty { copy.includesNodeProblems = false }
-    return copy
+    if part.nodeProblems.isEmpty { part.includesNodeProblems = false }
+    return part
+  }
+
+  private func includes(_ issue: Facts.UnresolvedIssue) -> Bool {
+    if subjects.contains(issue.subject) { return true }
+    if isNode { return issue.nodes.contains(word) }
+    // A request that names no instance may have been meant for this one.
+    guard issue.operation != nil, issue.subject.ip == nil else { return false }
+    return issue.subject.service == nil || services.contains(issue.subject.serviceOnly)
+  }
+
+  private func includes(_ finding: Facts.Finding) -> Bool {
+    // The failed calls of other consumers do not answer a question about this one.
+    if (finding.isAboutCalls ? named : subjects).contains(finding.subject) { return true }
+    return finding.names.contains { $0 == word || consumers.contains($0) }
+      || finding.calls?.instance == word
+      || finding.instances.contains { named.contains($0.subject) }
+      || !named.isDisjoint(with: finding.emptyServices)
+  }
+
+  /// The repeated clicks that may have been meant for a named instance, unless that has been taken away.
+  private var clicksStillOpen: [Facts.UnresolvedIssue] {
+    let instances = named.filter { $0.ip != nil && !$0.serviceOnly.names.contains(word) }
+    let removed = facts.timelines.filter { $0.removalPeriods.last.map { $0.to == nil } == true }
+    let online = instances.filter { instance in
+      !removed.contains { $0.subject.isSame(as: instance) }
+    }
+    return facts.retriedClicks.filter { click in
+      guard click.subject.ip == nil else { return instances.contains(click.subject) }
+      return online.contains { $0.serviceOnly == click.subject.serviceOnly }
+    }
+  }
+
+  /// The problems of the named node, those that caused something selected, and the ongoing ones that still may.
+  private func nodeProblems(behind part: Facts, findings: Set<String>) -> [Facts.NodeProblem] {
+    let lagCauses = part.operations.flatMap(\.effects).compactMap(\.lag?.cause)
+    let causes = Set(lagCauses + part.wrongListings.compactMap(\.cause))
+    let usedNodes = Set(facts.consumers(named: word).compactMap(\.node))
+    return facts.nodeProblems.filter { problem in
+      let isCause = causes.contains(problem.id) || !findings.isDisjoint(with: problem.findings)
+      if isCause || problem.nodes.contains(word) { return true }
+      return !problem.isOver && (!subjects.isEmpty || !usedNodes.isDisjoint(with: problem.nodes))
+    }
   }
 
   /// True for a fault of a whole Nacos node that continues when the logs end.
-  private func isOpenNodeFault(_ finding: Finding) -> Bool {
-    finding.isLeftToDo && finding.subject == Subject() && !finding.isAboutLogs
-      && finding.disposition != .toCheck
-      && !finding.nodes.affected.contains(where: applications.contains)
+  private func isOpenNodeFault(_ finding: Facts.Finding) -> Bool {
+    guard finding.isLeftToDo, finding.disposition != .toCheck else { return false }
+    return finding.subject == Facts.Subject() && !finding.isAboutLogs
+      && !finding.nodes.affected.contains(where: facts.applications.contains)
+  }
+
+  /// The timeline with the asked consumers first; nil if it is about something else.
+  private func narrowed(_ timeline: Facts.Timeline) -> Facts.Timeline? {
+    let asked = timeline.consumers.filter { consumers.contains($0.name) }
+    let isOnlyNode = isNode && consumers.isEmpty
+    guard isOnlyNode || subjects.contains(timeline.subject) || !asked.isEmpty else { return nil }
+    var timeline = timeline
+    timeline.consumers = asked + timeline.consumers.filter { !consumers.contains($0.name) }
+    return timeline
+  }
+
+  private func removeOtherInstances(from part: inout Facts) {
+    for index in part.nodeProblems.indices {
+      part.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) }
+    }
+    for index in part.findings.indices {
+      part.findings[index].instances.removeAll { !subjects.contains($0.subject) }
+      part.findings[index].emptyServices.removeAll { !services.contains($0) }
+    }
+    let listed = Set(services.map(\.listedService))
+    part.instanceCounts?.services.removeAll { !listed.contains($0.subject) }
   }
 }
 
@@ -173,6 +206,6 @@ extension Facts.Operation {
 extension Diagnosis {
   /// The part about an instance, service, client, node or application.
   package func about(_ word: InputText) -> Diagnosis {
-    Diagnosis(facts.about(word, numbers: numbers))
+    Diagnosis(NameFilter(facts, about: word).narrowed(keeping: numbers))
   }
 }

@@ -58,7 +58,6 @@ extension Diagnosis {
       group = kind
     }
 
-    /// The id of its source.
     package var id: String {
       switch source {
       case .open(let issue): issue.id
@@ -90,7 +89,7 @@ extension Diagnosis {
       case .open: false
       case .nodeProblem: true
       case .finding(let finding) where finding.isLoggedError: finding.severity == .critical
-      case .finding(let finding): finding.isMalfunction || finding.calls != nil
+      case .finding(let finding): finding.isMalfunction || finding.isAboutCalls
       }
     }
   }
