@@ -40,9 +40,9 @@ struct InstanceList {
   ///
   /// `version` is that of the node, if known.
   func stateIfAbsent(cluster: String?, version: ServerVersion?) -> ListingState? {
-    guard !isPartial, cluster == "DEFAULT" || !isOnlyOfDefault(on: version),
-      clusters.isEmpty || cluster.map(clusters.contains) == true
-    else { return nil }
+    if isPartial { return nil }
+    if cluster != "DEFAULT", isOnlyOfDefault(on: version) { return nil }
+    guard clusters.isEmpty || cluster.map(clusters.contains) == true else { return nil }
     return includesOffline ? .gone : .hidden
   }
 
@@ -68,9 +68,8 @@ struct InstanceList {
     if let request { service = request.service }
     if let name = names.first { service.setService(name, group: data["groupName"]?.string) }
 
-    isProtected = data["reachProtectionThreshold"]?.bool == true && !items.isEmpty
-    let isAdmin = request?.path.contains("/admin/") == true
-    includesOffline = page != nil || isAdmin
+    isProtected = data["reachProtectionThreshold"].isTrue && !items.isEmpty
+    includesOffline = page != nil || request?.path.contains("/admin/") == true
     if let requested = data["clusters"]?.string ?? request?.clusters {
       clusters = Set(requested.split(separator: ",").map(String.init))
     }
@@ -104,8 +103,8 @@ struct InstanceList {
 
 extension InstanceList.Entry {
   fileprivate init(_ item: JSONValue) {
-    state = item[anyOf: "healthy", "valid"]?.bool == false ? .unhealthy : .online
-    if item["enabled"]?.bool == false { state = .offline }
+    state = item[anyOf: "healthy", "valid"].isFalse ? .unhealthy : .online
+    if item["enabled"].isFalse { state = .offline }
     cluster = item["clusterName"]?.string
     weight = item["weight"]?.number
   }

@@ -23,12 +23,12 @@ struct InstanceListNodes {
     let host = typed.flatMap { Self.expand($0, forResponse: index, in: exchange) }
     if let host, !Self.isLoopback(host) { return knownNode(host) ?? owner ?? host }
     if let known = host.flatMap(knownNode) ?? owner { return known }
+    if let heading = exchange.responses.dropFirst(index).first?.heading { return resolved(heading) }
     // Several nodes on one machine, or forwarded ports.
     let port = host.flatMap(MemberList.urlHost)?.split(separator: ":").last ?? "8848"
     let machine = Self.machine.captures(in: exchange.prompt[...]).first
       .flatMap { Self.expand($0, forResponse: index, in: exchange) }
-    if let heading = exchange.responses.dropFirst(index).first?.heading { return resolved(heading) }
-    guard typed.map(Self.isLoopback) == true, let machine, !Self.isLoopback(machine) else {
+    guard let typed, Self.isLoopback(typed), let machine, !Self.isLoopback(machine) else {
       return port == "8848" ? nil : host
     }
     return resolved(port == "8848" ? machine : "\(machine):\(port)")
@@ -67,9 +67,7 @@ struct InstanceListNodes {
   }
 
   private static func isLoopback(_ host: String) -> Bool {
-    ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"].contains {
-      host == $0 || host.hasPrefix($0 + ":")
-    }
+    ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"].contains { (host + ":").hasPrefix($0 + ":") }
   }
 
   /// Substitutes the variable of a `for` loop; nil if the result is no host or may belong to another response.

@@ -1,6 +1,6 @@
+import Input
 import JSON
 import Primitives
-import Input
 
 /// Reads the lists and the successful writes in transcripts, and describes each response that is of no use.
 struct InstanceListReader {
@@ -11,8 +11,9 @@ struct InstanceListReader {
   /// The API that fits the logs and the requests read so far.
   private(set) var api: NodeAPI
   let naming: InstanceListNodes
-  private var failures: [(node: InputText, service: Facts.Subject, problem: Facts.InputProblem)] =
-    []
+  private var failures: [Failure] = []
+
+  private typealias Failure = (node: InputText, service: Facts.Subject, problem: Facts.InputProblem)
 
   /// The maximum number of nodes to compare; each adds a cell to every row.
   private static let maxNodes = 64
@@ -34,20 +35,16 @@ struct InstanceListReader {
 
   private mutating func read(_ transcript: HTTPTranscript) {
     let requests = transcript.exchanges.map { InstanceRequest($0.command) }
-    let count = transcript.exchanges.reduce(0) { $0 + max(1, $1.responses.count) }
-    let isOfOneNode =
-      count == 1
-      || count == requests.count && Set(requests.map { $0?.host }).count == 1
-        && Set(requests.map { $0?.service }).count == count
+    let isOfOneNode = Self.isOfOneNode(transcript, requests)
     let owner = isOfOneNode ? naming.owner(of: transcript) : nil
     let file = transcript.path.text
     let fallback = file == SpooledInput.displayName ? "" : naming.fallbackName(of: transcript.path)
-    var unnamed: [Facts.Subject?: Int] = [:]
+    var responseCounts: [Facts.Subject?: Int] = [:]
     for (exchange, request) in zip(transcript.exchanges, requests) {
       if let request, !request.path.contains("/console/") {
         api.contextPath = InputText(request.contextPath)
-        api.isV3 = api.isV3 || request.path.contains("/v3/")
-        api.needsLogin = api.needsLogin || exchange.command.contains("accessToken".utf8)
+        if request.path.contains("/v3/") { api.isV3 = true }
+        if exchange.command.contains("accessToken".utf8) { api.needsLogin = true }
       }
       if exchange.responses.contains(where: { MemberListAnswer($0) != nil }) { continue }
       if var request, request.method != "GET" {
@@ -56,8 +53,9 @@ struct InstanceListReader {
         continue
       }
       for index in 0..<max(1, exchange.responses.count) {
-        unnamed[request?.service, default: 0] += 1
-        let number = isOfOneNode && !fallback.isEmpty ? "" : "#\(unnamed[request?.service] ?? 1)"
+        let count = responseCounts[request?.service, default: 0] + 1
+        responseCounts[request?.service] = count
+        let number = isOfOneNode && !fallback.isEmpty ? "" : "#\(count)"
         let name = naming.name(ofResponse: index, in: exchange, host: request?.host, owner: owner)
         let node = InputText(name ?? fallback + number)
         if !nodes.contains(node) {
@@ -73,6 +71,15 @@ struct InstanceListReader {
     }
   }
 
+  /// True if the transcript has one response, or one for each of several services from one host.
+  private static func isOfOneNode(_ transcript: HTTPTranscript, _ requests: [InstanceRequest?])
+    -> Bool
+  {
+    let count = transcript.exchanges.reduce(0) { $0 + max(1, $1.responses.count) }
+    guard count == requests.count, Set(requests.map { $0?.host }).count == 1 else { return false }
+    return Set(requests.map { $0?.service }).count == count
+  }
+
   private mutating func read(
     _ response: HTTPTranscript.Response?, to request: InstanceRequest?, node: InputText,
     source: InputText
@@ -80,12 +87,12 @@ struct InstanceListReader {
     // Decoding replaces invalid UTF-8, such as metadata that a console printed in GBK.
     let body = String(decoding: response?.body ?? [], as: UTF8.self)
     let document = try? JSONValue(reading: body)
-    let status =
-      response?.status ?? (document?["status"] ?? document?["code"])?.integer.map(Int.init)
+    let status = response?.status ?? (document["status"] ?? document["code"])?.integer.map(Int.init)
     if let document, response?.status ?? 200 == 200,
       var list = InstanceList(document, request: request, date: response?.date)
     {
-      (list.node, list.source) = (node, source)
+      list.node = node
+      list.source = source
       return lists.append(list)
     }
     let reason: Facts.InputProblem.ResponseFault
@@ -96,7 +103,7 @@ struct InstanceListReader {
     case 410, 501:
       reason = .apiRemoved
       api.isV3 = true
-    case _ where (document?["data"] ?? document)?["ip"] != nil: reason = .singleInstance
+    case _ where document?.payload["ip"] != nil: reason = .singleInstance
     case _ where document == nil && body.hasPrefix("{"): reason = .truncated
     case _ where body.isEmpty || body.hasPrefix("curl:"): reason = .noResponse
     default: reason = .notAList
@@ -106,14 +113,12 @@ struct InstanceListReader {
   }
 
   private mutating func fail(
-    _ reason: Facts.InputProblem.ResponseFault, node: InputText, host: String?,
-    service: Facts.Subject,
-    source: InputText
+    _ reason: Facts.InputProblem.ResponseFault, node: InputText, host: String? = nil,
+    service: Facts.Subject, source: InputText
   ) {
-    let request = ListRequest(
-      service, addresses: [host].compactMap(\.self).map { InputText($0) }, api: api)
-    failures.append(
-      (node, service, Facts.InputProblem(source, .response(reason, node: node, request: request))))
+    let request = ListRequest(service, addresses: host.map { [InputText($0)] } ?? [], api: api)
+    let problem = Facts.InputProblem(source, .response(reason, node: node, request: request))
+    failures.append((node, service, problem))
   }
 
   /// Completes the service of each list that lacks its command, from the logs and the other lists.
@@ -134,9 +139,7 @@ struct InstanceListReader {
         if list.entries.isEmpty, list.service.namespace != "public" { list.isPartial = true }
       }
       if list.service.service == nil || list.service.namespace == nil {
-        fail(
-          .noService, node: list.node, host: nil, service: list.service,
-          source: list.source)
+        fail(.noService, node: list.node, service: list.service, source: list.source)
       } else {
         lists.append(list)
       }

@@ -55,20 +55,18 @@ package struct MemberListAnswer: Sendable {
 
   /// The view of the node that answered, which has this address.
   package func view(of address: String) -> MemberView {
-    var view = entries.first { $0.view.address == address }?.view ?? MemberView(address: address)
+    var view = entry(of: address)?.view ?? MemberView(address: address)
     view.members = Dictionary(firstOf: entries.map { ($0.view.address, $0.state) })
     let peers = entries.filter { $0.view.address != address }
-    view.uncounted = peers.filter { $0.state == .suspicious && $0.failureCount == 0 }.map(
-      \.view.address)
+    let uncounted = peers.filter { $0.state == .suspicious && $0.failureCount == 0 }
+    view.uncounted = uncounted.map(\.view.address)
+    guard !peers.isEmpty else { return view }
     // 1.4 completes its own entry only with the first raft event.
-    if view.version == nil, view.groups == nil, !peers.isEmpty,
-      peers.allSatisfy({ $0.view.groups?.isEmpty == true })
-    {
-      view.groups = [:]
-    }
+    let isIncomplete = view.version == nil && view.groups == nil
+    if isIncomplete, peers.allSatisfy({ $0.view.groups?.isEmpty == true }) { view.groups = [:] }
     // A node lists its peers as UP from its start, and gets their data with their first report.
     view.hasJustStarted =
-      !peers.isEmpty && entries.contains { $0.refreshedAt != nil }
+      entries.contains { $0.refreshedAt != nil }
       && peers.allSatisfy { $0.refreshedAt == nil && $0.state == .up }
     return view
   }
@@ -78,11 +76,11 @@ package struct MemberListAnswer: Sendable {
   /// The entries of its peers change every few seconds, so they show its clock.
   package func ageOfOwnEntry(_ address: String) -> Int64? {
     let peers = entries.filter { $0.view.address != address && $0.state == .up }
-    guard !peers.isEmpty,
-      let own = entries.first(where: { $0.view.address == address })?.refreshedAt
-    else { return nil }
+    guard !peers.isEmpty, let own = entry(of: address)?.refreshedAt else { return nil }
     return peers.compactMap(\.refreshedAt).reduce(own, max) - own
   }
+
+  private func entry(of address: String) -> Entry? { entries.first { $0.view.address == address } }
 }
 
 extension MemberListAnswer.Entry {
@@ -95,16 +93,16 @@ extension MemberListAnswer.Entry {
       return nil
     }
     let info = member["extendInfo"]
-    view = MemberView(address: address, version: info?["version"]?.string?.clipped(to: 40))
+    view = MemberView(address: address, version: info["version"]?.string?.clipped(to: 40))
     state = member["state"]?.string.flatMap(MemberView.State.init) ?? .unknown
-    refreshedAt = info?["lastRefreshTime"]?.integer.flatMap { 0...1 << 43 ~= $0 ? $0 : nil }
+    if let time = info["lastRefreshTime"]?.integer, 0...1 << 43 ~= time { refreshedAt = time }
     failureCount = member["failAccessCnt"]?.integer
-    view.awaitsUpgrade = info?["readyToUpgrade"]?.bool == false
-    let ability = member["abilities"]?["remoteAbility"]?["grpcReportEnabled"]
-    view.reportsByGRPC = (member["grpcReportEnabled"] ?? ability)?.bool ?? false
-    if let groups = info?["raftMetaData"]?["metaDataMap"] {
+    view.awaitsUpgrade = info["readyToUpgrade"].isFalse
+    let ability = member["abilities"]["remoteAbility"]["grpcReportEnabled"]
+    view.reportsByGRPC = (member["grpcReportEnabled"] ?? ability).isTrue
+    if let groups = info["raftMetaData"]["metaDataMap"] {
       view.groups = Dictionary(firstOf: groups.members.map { ($0.key, Self.group($0.value)) })
-    } else if info?["raftPort"] != nil, let version = view.version.flatMap({ ServerVersion($0) }),
+    } else if info["raftPort"] != nil, let version = view.version.flatMap({ ServerVersion($0) }),
       version >= ServerVersion(1, 4)
     {
       // From 1.4 on every node has raft groups, and publishes them with their first leader.

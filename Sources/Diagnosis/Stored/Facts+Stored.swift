@@ -18,37 +18,44 @@ private struct FactsDecoder {
 
   func facts(_ document: JSONValue) -> Facts {
     var facts = Facts()
-    facts.tool.version = document["tool"]?["version"]?.string ?? ""
-    facts.tool.patterns = document["tool"]?["patterns"]?.string ?? ""
-    facts.cluster = document["cluster"]?.inputText
-    facts.context = document["context"]?.inputText
+    facts.tool.version = document["tool"]["version"].text
+    facts.tool.patterns = document["tool"]["patterns"].text
+    facts.cluster = document["cluster"].inputText
+    facts.context = document["context"].inputText
     facts.includesNodeProblems = document["disturbances"] != nil && document["open"] != nil
     facts.span = document["span"].interval
-    facts.isRolling = document["rolling"]?.bool == true
+    facts.isRolling = document["rolling"].isTrue
     facts.shutdown = document["shutdown"].time
     facts.nodes = document["nodes"].list.map(node)
-    if let counts = document["responses"] { facts.responses = responses(counts) }
+    if let counts = document["responses"] {
+      facts.responses = Facts.Responses(
+        files: counts["files"].count, lists: counts["lists"].count, writes: counts["writes"].count,
+        memberLists: counts["memberLists"].count)
+    }
     facts.findings = document["findings"].list.map(finding)
     let calls = Dictionary(
-      firstOf: document["failedCalls"].list.map { ($0.string(at: "finding"), failedCalls($0)) })
+      firstOf: document["failedCalls"].list.map { ($0["finding"].text, failedCalls($0)) })
     for i in facts.findings.indices { facts.findings[i].calls = calls[facts.findings[i].id] }
     facts.nodeProblems = document["disturbances"].list.map(nodeProblem)
     facts.unresolvedIssues = document["open"].list.map(unresolvedIssue)
     facts.known = document["known"].list.map(known)
     facts.inputProblems = document["troubles"].list.map {
-      Facts.InputProblem($0.input(at: "source"), .error($0["says"].quoted))
+      Facts.InputProblem($0["source"].input, .error($0["says"].quoted))
     }
     // Only the skipped files with errors affect a verdict.
     facts.skipped = document["skipped"].list.compactMap { item in
       guard let errorLines = item["errorLines"]?.integer, errorLines > 0 else { return nil }
       var skipped = Facts.SkippedInput()
-      (skipped.file, skipped.errorLines) = (item.input(at: "file"), errorLines)
+      skipped.file = item["file"].input
+      skipped.errorLines = errorLines
       return skipped
     }
     facts.unreadNodes = document["unreadNodes"].list.map {
-      Facts.UnreadNode(node: $0.input(at: "node"), error: $0["reason"].quoted)
+      Facts.UnreadNode(node: $0["node"].input, error: $0["reason"].quoted)
     }
-    facts.sources = document["sources"].list.compactMap(source)
+    facts.sources = document["sources"].list.compactMap { item in
+      item["location"].inputText.map { Facts.Source(node: item["node"].inputText, location: $0) }
+    }
     facts.evidence = Facts.Citations(
       (document["evidence"]?.members ?? []).map { evidence($0.key, $0.value) })
     return facts
@@ -56,50 +63,37 @@ private struct FactsDecoder {
 
   private func node(_ value: JSONValue) -> Facts.Node {
     var node = Facts.Node()
-    node.id = value.input(at: "id")
-    node.addresses = value["addresses"].list.compactMap(\.inputText)
+    node.id = value["id"].input
+    node.addresses = value["addresses"].names
     node.zone = value["zone"].list.map {
       Facts.Zone(
-        offset: $0.string(at: "offset"), basis: $0.word(at: "basis") ?? .assumed,
-        from: $0["from"].time)
+        offset: $0["offset"].text, basis: $0["basis"].word() ?? .assumed, from: $0["from"].time)
     }
     node.logs = value["logs"].list.map { value in
       var log = Facts.LogCoverage()
-      log.log = value.string(at: "log")
+      log.log = value["log"].text
       // The limit keeps sums from overflowing.
-      log.records = min(max(0, value["records"]?.integer ?? 0), 1 << 36)
+      log.records = min(max(0, value["records"].integerOrZero), 1 << 36)
       return log
     }
     return node
   }
 
-  private func responses(_ value: JSONValue) -> Facts.Responses {
-    func count(_ key: String) -> Int { Int(value[key]?.integer ?? 0) }
-    return Facts.Responses(
-      files: count("files"), lists: count("lists"), writes: count("writes"),
-      memberLists: count("memberLists"))
-  }
-
   private func known(_ value: JSONValue) -> Facts.KnownIssue {
     var known = Facts.KnownIssue(
-      rule: value.string(at: "rule"), about: value["about"]?.inputText,
-      until: value["until"]?.string, because: value.input(at: "because"))
-    known.isExpired = value["over"]?.bool ?? false
+      rule: value["rule"].text, about: value["about"].inputText,
+      until: value["until"]?.string, because: value["because"].input)
+    known.isExpired = value["over"].isTrue
     known.matches = value["matches"].strings
     return known
   }
 
-  private func source(_ value: JSONValue) -> Facts.Source? {
-    value["location"]?.inputText.map { Facts.Source(node: value["node"]?.inputText, location: $0) }
-  }
-
   private func finding(_ value: JSONValue) -> Facts.Finding {
     var finding = Facts.Finding(
-      id: value.string(at: "id"), rule: value.string(at: "rule"),
-      severity: value.word(at: "severity") ?? .info,
-      verdict: value.verdict, subject: value["subject"].subject, nodes: value["nodes"].roles,
-      interval: value["interval"].interval, healed: value["healed"]?.bool,
-      origin: .stored(storeTexts(value)),
+      id: value["id"].text, rule: value["rule"].text, severity: value["severity"].word() ?? .info,
+      verdict: value["verdict"].verdict, subject: value["subject"].subject,
+      nodes: value["nodes"].roles, interval: value["interval"].interval,
+      healed: value["healed"]?.bool, origin: .stored(storeTexts(value)),
       evidence: value["evidence"].strings)
     finding.restoreDisposition()
     return finding
@@ -107,98 +101,77 @@ private struct FactsDecoder {
 
   private func failedCalls(_ value: JSONValue) -> Facts.FailedCalls {
     Facts.FailedCalls(
-      consumer: value.input(at: "consumer"), service: value["service"]?.inputText,
-      instance: value["instance"]?.inputText, isInferred: value["inferred"]?.bool ?? false,
-      count: Int(value["count"]?.integer ?? 0), first: value["first"].time ?? 0,
-      last: value["last"].time ?? 0, client: value.string(at: "client"),
-      failure: value.string(at: "failure"), stoppedAt: value["stoppedAt"].time,
-      nodesDroppedAt: value["nodesDroppedAt"].time, node: value["node"]?.inputText,
+      consumer: value["consumer"].input, service: value["service"].inputText,
+      instance: value["instance"].inputText, isInferred: value["inferred"].isTrue,
+      count: value["count"].count, first: value["first"].time ?? 0,
+      last: value["last"].time ?? 0, client: value["client"].text,
+      failure: value["failure"].text, stoppedAt: value["stoppedAt"].time,
+      nodesDroppedAt: value["nodesDroppedAt"].time, node: value["node"].inputText,
       nodeDroppedAt: value["nodeDroppedAt"].time, droppedAt: value["droppedAt"].time,
       stages: value["stages"].list.compactMap { stage in
-        stage.word(at: "cause").map { .init(cause: $0, milliseconds: stage["ms"]?.integer ?? 0) }
+        stage["cause"].word().map { .init(cause: $0, milliseconds: stage["ms"].integerOrZero) }
       })
   }
 
   private func nodeProblem(_ value: JSONValue) -> Facts.NodeProblem {
     Facts.NodeProblem(
-      id: value.string(at: "id"), kind: value.word(at: "kind"), nodes: value["nodes"].names,
-      interval: value["interval"].interval, isOver: value["over"]?.bool ?? false,
-      verdict: value.verdict, origin: .stored(storeTexts(value)),
+      id: value["id"].text, kind: value["kind"].word(), nodes: value["nodes"].names,
+      interval: value["interval"].interval, isOver: value["over"].isTrue,
+      verdict: value["verdict"].verdict, origin: .stored(storeTexts(value)),
       evidence: value["evidence"].strings,
-      findings: value["findings"].strings, cause: value.word(at: "cause"))
+      findings: value["findings"].strings, cause: value["cause"].word())
   }
 
   private func unresolvedIssue(_ value: JSONValue) -> Facts.UnresolvedIssue {
     let texts = storeTexts(value)
     return Facts.UnresolvedIssue(
-      kind: value.word(at: "kind") ?? .unconfirmed, reason: value.word(at: "reason") ?? .unknown,
-      isCertain: value["certain"]?.bool ?? false, verdict: value.word(at: "verdict") ?? .proved,
-      subject: value["subject"].subject,
-      nodes: value["nodes"].names, since: value["since"].time,
+      kind: value["kind"].word() ?? .unconfirmed, reason: value["reason"].word() ?? .unknown,
+      isCertain: value["certain"].isTrue, verdict: value["verdict"].word() ?? .proved,
+      subject: value["subject"].subject, nodes: value["nodes"].names, since: value["since"].time,
       operation: value["operation"]?.string, cause: value["cause"]?.string,
-      observation: .stored(texts), repair: .stored(texts),
-      evidence: value["evidence"].strings)
+      observation: .stored(texts), repair: .stored(texts), evidence: value["evidence"].strings)
   }
 
   private func evidence(_ id: String, _ value: JSONValue) -> Facts.Evidence {
     Facts.Evidence(
-      id: id, node: value.input(at: "node"), file: value.input(at: "file"),
-      member: value["member"]?.inputText, line: Int(value["line"]?.integer ?? 0),
-      offset: value["offset"]?.integer ?? 0, length: value["length"]?.integer ?? 0,
-      sha256: value.string(at: "sha256"), at: value["at"].time,
-      written: value.string(at: "written"), text: value.input(at: "text"))
+      id: id, node: value["node"].input, file: value["file"].input,
+      member: value["member"].inputText, line: value["line"].count,
+      offset: value["offset"].integerOrZero, length: value["length"].integerOrZero,
+      sha256: value["sha256"].text, at: value["at"].time,
+      written: value["written"].text, text: value["text"].input)
   }
 }
 
-extension JSONValue {
-  /// The string value of a member, or empty if it is missing.
-  fileprivate func string(at key: String) -> String { self[key]?.string ?? "" }
-
-  fileprivate var inputText: InputText? { string.map { InputText($0) } }
-  fileprivate func input(at key: String) -> InputText { InputText(string(at: key)) }
-
-  fileprivate var verdict: Certainty {
-    word(at: "verdict") ?? .possible
-  }
-
-  /// The case that a member names; nil if this release does not know it.
-  fileprivate func word<Word: RawRepresentable<String>>(at key: String) -> Word? {
-    Word(rawValue: string(at: key))
-  }
-}
-
-// Lenient accessors: a missing or wrongly typed value gives an empty result.
 extension JSONValue? {
-  fileprivate var list: [JSONValue] { self?.elements ?? [] }
+  fileprivate var inputText: InputText? { self?.string.map { InputText($0) } }
+  fileprivate var input: InputText { InputText(text) }
+  fileprivate var count: Int { Int(integerOrZero) }
+  fileprivate var verdict: Certainty { word() ?? .possible }
   fileprivate var strings: [String] { list.compactMap(\.string) }
-  fileprivate var names: [InputText] { list.compactMap(\.inputText) }
-  fileprivate var quoted: Bilingual {
-    Bilingual(en: self?["en"]?.string ?? "", zh: self?["zh"]?.string ?? "")
-  }
+  fileprivate var names: [InputText] { strings.map { InputText($0) } }
+  fileprivate var quoted: Bilingual { Bilingual(en: self["en"].text, zh: self["zh"].text) }
 
   fileprivate var interval: Facts.Interval {
-    Facts.Interval(from: (self?["from"]).time, to: (self?["to"]).time)
+    Facts.Interval(from: self["from"].time, to: self["to"].time)
   }
 
   fileprivate var roles: Facts.NodeRoles {
     Facts.NodeRoles(
-      operated: self?["operated"]?.inputText, executed: self?["executed"]?.inputText,
-      owner: self?["owner"]?.inputText, from: self?["from"]?.inputText, to: self?["to"]?.inputText,
-      affected: (self?["affected"]).names)
+      operated: self["operated"].inputText, executed: self["executed"].inputText,
+      owner: self["owner"].inputText, from: self["from"].inputText, to: self["to"].inputText,
+      affected: self["affected"].names)
   }
 
   fileprivate var subject: Facts.Subject {
     Facts.Subject(
-      namespace: self?["namespace"]?.inputText, group: self?["group"]?.inputText,
-      service: self?["service"]?.inputText, cluster: self?["cluster"]?.inputText,
-      ip: self?["ip"]?.inputText,
-      port: self?["port"]?.integer.map { Int($0) }, ephemeral: self?["ephemeral"]?.bool,
-      client: self?["client"]?.inputText)
+      namespace: self["namespace"].inputText, group: self["group"].inputText,
+      service: self["service"].inputText, cluster: self["cluster"].inputText,
+      ip: self["ip"].inputText, port: self["port"]?.integer.map { Int($0) },
+      ephemeral: self["ephemeral"]?.bool, client: self["client"].inputText)
   }
 
   /// Parses a time such as `2026-11-22T23:12:18.000Z` to ms since the epoch; nil for anything else.
   fileprivate var time: Int64? {
-    guard let text = self?.string else { return nil }
     let numbers = text.split { !$0.isNumber }.map { Int($0) ?? -1 }
     guard numbers.count == 7, 1...9_999 ~= numbers[0], 0...999 ~= numbers[6] else { return nil }
     return CivilCalendar.milliseconds(numbers)
