@@ -9,7 +9,8 @@ package struct ListDifferences: Sendable {
     package var address: Registry.Address
 
     package init(service: Registry.Service, address: Registry.Address) {
-      (self.service, self.address) = (service, address)
+      self.service = service
+      self.address = address
     }
 
     package var subject: Facts.Subject { service.subject(at: address) }
@@ -34,7 +35,9 @@ package struct ListDifferences: Sendable {
     package var others: [String]
 
     package init(kind: Kind, affected: [String], others: [String]) {
-      (self.kind, self.affected, self.others) = (kind, affected, others)
+      self.kind = kind
+      self.affected = affected
+      self.others = others
     }
   }
 
@@ -46,11 +49,11 @@ package struct ListDifferences: Sendable {
     package var ended: Int64?
     package var isLasting = false
 
-    package init(
-      instance: Instance, split: Split, began: Int64, ended: Int64? = nil, isLasting: Bool = false
-    ) {
-      (self.instance, self.split, self.began) = (instance, split, began)
-      (self.ended, self.isLasting) = (ended, isLasting)
+    package init(instance: Instance, split: Split, began: Int64, isLasting: Bool = false) {
+      self.instance = instance
+      self.split = split
+      self.began = began
+      self.isLasting = isLasting
     }
 
     /// Critical unless consumers of all members get the instance.
@@ -68,6 +71,7 @@ package struct ListDifferences: Sendable {
   package var services: Set<Registry.Service> { Set(open.keys.map(\.service)) }
   /// The open differences that count, the oldest first.
   package var lasting: [Difference] { Self.oldestFirst(open.values.filter(\.isLasting)) }
+  var unconfirmed: [Difference] { open.values.filter { !$0.isLasting } }
   var lastingSplits: [Split] { open.values.filter(\.isLasting).map(\.split) }
 
   package mutating func update(
@@ -77,7 +81,7 @@ package struct ListDifferences: Sendable {
     let answering = members.filter(\.isAnswering)
     var splits: [Instance: Split] = [:]
     for service in services {
-      let lists = answering.map { $0.lists[service] ?? [:] }
+      let lists = answering.map { $0.list(of: service) }
       for address in Set(lists.flatMap(\.keys)) {
         splits[Instance(service: service, address: address)] = Split(
           lists.map { $0[address] ?? .absent }, of: answering)
@@ -124,8 +128,8 @@ extension ListDifferences.Split {
   /// Compares the listing of each member; nil if consumers get the same from all.
   fileprivate init?(_ listings: [Registry.Listing], of members: [Registry.Member]) {
     func isSame(_ a: Registry.Listing, _ b: Registry.Listing) -> Bool {
-      a.state.isListed == true
-        ? a.state == b.state && a.weight == b.weight : b.state.isListed == false
+      guard a.state.isListed == true else { return b.state.isListed == false }
+      return a.state == b.state && a.weight == b.weight
     }
     guard let first = listings.first, !listings.allSatisfy({ isSame(first, $0) }) else {
       return nil

@@ -17,8 +17,8 @@ package struct MemberConditions: Sendable {
       // A missing copy consists of differences, which have lasted already.
       case .fault(let fault) where fault.problem.kind == .missingCopy: 0
       // No restart takes away a majority, unless it is a fault too.
-      case .fault(let fault) where fault.problem.kind == .majorityLost: patience.differenceMs
-      case .fault(let fault) where fault.problem.kind == .down: patience.differenceMs
+      case .fault(let fault) where [.majorityLost, .down].contains(fault.problem.kind):
+        patience.differenceMs
       case .fault: patience.faultMs
       // A silent connection and the differences of a late sync have lasted already.
       case .malfunction(let found): found.rule == .ownerUnreachable ? patience.faultMs : 0
@@ -47,13 +47,7 @@ package struct MemberConditions: Sendable {
     package var ended: Int64?
     package var isLasting = true
     fileprivate var start: Int64 { began ?? 0 }
-
-    package init(
-      condition: Condition, began: Int64? = nil, ended: Int64? = nil, isLasting: Bool = true
-    ) {
-      (self.condition, self.began, self.ended) = (condition, began, ended)
-      self.isLasting = isLasting
-    }
+    var isOver: Bool { ended != nil }
   }
 
   private var open: [String: Period] = [:]
@@ -76,7 +70,7 @@ package struct MemberConditions: Sendable {
   /// The lasting faults that continue.
   package var faults: [ClusterMembers.Fault] {
     lasting.compactMap {
-      if case .fault(let fault) = $0.condition, $0.ended == nil { fault } else { nil }
+      if case .fault(let fault) = $0.condition, !$0.isOver { fault } else { nil }
     }
   }
 

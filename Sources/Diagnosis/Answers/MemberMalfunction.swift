@@ -1,6 +1,6 @@
 package import Analysis
 package import Detectors
-package import Primitives
+import Primitives
 
 /// A part of Nacos that the answers of the members show not to work.
 package struct MemberMalfunction: Sendable {
@@ -49,8 +49,10 @@ extension Registry {
   private var deadConnections: MemberMalfunction? {
     let all = answering
     let listed = all.flatMap { member in
-      member.facts.silentConnections.map { (member: member.address, connection: $0) }
-    }.map { (member: $0.member, connection: $0.connection, dead: listings(of: $0.connection)) }
+      member.facts.silentConnections.map {
+        (member: member.address, connection: $0, dead: listings(of: $0))
+      }
+    }
     // One that is known to keep nothing listed does no harm.
     let dead = listed.filter { $0.connection.instances == nil || !$0.dead.isEmpty }
     guard let longest = dead.map(\.connection.idleMs).max() else { return nil }
@@ -115,21 +117,5 @@ extension Registry {
       count > 0 || conditions.starts[found.key] != nil
     else { return nil }
     return found
-  }
-}
-
-extension Facts {
-  /// Adds the rows for the dead instances of a malfunction, which `finding` reports.
-  package mutating func addWrongListings(
-    of malfunction: MemberMalfunction, _ finding: Finding, name: (String) -> InputText
-  ) {
-    for (instance, member) in malfunction.deadInstances {
-      var row = WrongListing(
-        .stale, instance.subject, on: name(member), from: finding.start, to: finding.end,
-        isOver: finding.healed == true)
-      row.finding = finding.id
-      row.mechanism = .deadConnection
-      add(row)
-    }
   }
 }

@@ -1,5 +1,5 @@
-import Primitives
 import Analysis
+import Primitives
 
 /// Decides which logs belong to which member of a `Registry`.
 struct MemberNames {

@@ -14,6 +14,7 @@ package struct MemberRisk: Sendable, Equatable {
 
   /// The size from which a registry is near the 10 MiB of one gRPC message, in bytes.
   static let largeBytes = 8 << 20
+
   /// A risk for each version among the views that has bugs which an upgrade ends.
   package static func ofVersions(_ views: [MemberView]) -> [MemberRisk] {
     views.grouped(by: \.version).compactMap { same in
@@ -27,7 +28,6 @@ package struct MemberRisk: Sendable, Equatable {
   }
 
   package var key: String { "\(variant.rawValue) \(bugs.isEmpty ? "" : detail)" }
-
   package var severity: Severity { bugs.isEmpty ? .warning : .notice }
   package var verdict: Certainty { variant == .size ? .likely : .proved }
 }

@@ -25,8 +25,7 @@ extension Registry {
   package var lastingConditions: [MemberConditions.Period] {
     conditions.lasting.map { period in
       guard case .fault(var fault) = period.condition, fault.problem.kind == .down,
-        period.ended != nil,
-        !members.contains(where: { fault.members.contains($0.address) })
+        period.isOver, !members.contains(where: { fault.members.contains($0.address) })
       else { return period }
       var departure = period
       fault.problem.hasLeft = true
@@ -120,26 +119,28 @@ extension Registry {
 
   private var risks: [MemberRisk] {
     let all = answering
-    func risk(_ variant: RuleVariant, detail: String = "", where applies: (Member) -> Bool)
-      -> MemberRisk?
-    {
+    var risks: [MemberRisk] = []
+    func add(_ variant: RuleVariant, detail: String = "", where applies: (Member) -> Bool) {
       let members = all.filter(applies).map(\.address)
-      return members.isEmpty ? nil : MemberRisk(variant: variant, members: members, detail: detail)
+      if !members.isEmpty {
+        risks.append(MemberRisk(variant: variant, members: members, detail: detail))
+      }
     }
-    let bytes = all.map(\.facts.listBytes).max() ?? 0
-    let isLarge = bytes >= MemberRisk.largeBytes && members.count > 1
-    let status = all.compactMap(\.facts.switches.overriddenStatus).first
-    let unhealthy = unhealthyServices
-    let examples = unhealthy.count > 3 ? Array(unhealthy.prefix(3)) + ["…"] : unhealthy
-    let found = [
-      risk(.size, detail: "\((bytes + 500_000) / 1_000_000) MB") { isLarge && $0.isV2 },
-      risk(.pushEnabled) { !$0.facts.switches.pushes },
-      risk(.check) { !$0.facts.switches.checksHealth },
-      risk(.distro) { !$0.facts.switches.usesDistro },
-      risk(.status, detail: status ?? "") { $0.facts.switches.overriddenStatus != nil },
-      risk(.unhealthy, detail: examples.joined(separator: ", ")) { _ in !unhealthy.isEmpty },
-    ]
-    return found.compactMap(\.self)
+    if let bytes = all.map(\.facts.listBytes).max(), bytes >= MemberRisk.largeBytes,
+      members.count > 1
+    {
+      add(.size, detail: "\((bytes + 500_000) / 1_000_000) MB", where: \.isV2)
+    }
+    add(.pushEnabled) { !$0.facts.switches.pushes }
+    add(.check) { !$0.facts.switches.checksHealth }
+    add(.distro) { !$0.facts.switches.usesDistro }
+    if let status = all.compactMap(\.facts.switches.overriddenStatus).first {
+      add(.status, detail: status) { $0.facts.switches.overriddenStatus != nil }
+    }
+    var unhealthy = unhealthyServices
+    if unhealthy.count > 3 { unhealthy[3...] = ["…"] }
+    add(.unhealthy, detail: unhealthy.joined(separator: ", ")) { _ in !unhealthy.isEmpty }
+    return risks
       + MemberRisk.ofVersions(all.map { MemberView(address: $0.address, version: $0.version) })
   }
 

@@ -22,7 +22,8 @@ extension Registry {
     var lacksMost = false
 
     package init(address: String, version: String?) {
-      (self.address, self.version) = (address, version)
+      self.address = address
+      self.version = version
     }
 
     package var isAnswering: Bool { answersSince != nil }
@@ -31,8 +32,10 @@ extension Registry {
     package var isV2: Bool { version?.hasPrefix("2.") == true }
     var mayHaveJustStarted: Bool { wasSilent || facts.view?.hasJustStarted == true }
 
+    func list(of service: Service) -> [Address: Listing] { lists[service] ?? [:] }
+
     package func hasOnlineInstance(of service: Service) -> Bool {
-      lists[service]?.values.contains { $0.state == .online } == true
+      list(of: service).values.contains { $0.state == .online }
     }
 
     package var instanceCount: Int {
@@ -72,7 +75,9 @@ extension Registry {
     package var instances: [ListDifferences.Instance]?
 
     package init(id: String, host: String, idleMs: Int64) {
-      (self.id, self.host, self.idleMs) = (id, host, idleMs)
+      self.id = id
+      self.host = host
+      self.idleMs = idleMs
     }
 
     /// True if Nacos should have dropped it.

@@ -5,9 +5,8 @@ extension Registry {
   /// The rows of the member table.
   func memberRows(_ names: MemberNames) -> [Facts.Member] {
     let views = members.map { member in
-      var view =
-        (member.answersSince == nil ? nil : member.facts.view)
-        ?? MemberView(address: member.address)
+      var view = MemberView(address: member.address)
+      if member.isAnswering, let own = member.facts.view { view = own }
       view.version = member.version
       return view
     }
@@ -16,11 +15,10 @@ extension Registry {
         return row
       }
       var row = row
-      row.isSilent = member.answersSince == nil
-      guard !row.isSilent else { return row }
-      (row.instanceCount, row.connectionCount) = (
-        member.instanceCount, member.facts.connectionCount
-      )
+      row.isSilent = !member.isAnswering
+      guard member.isAnswering else { return row }
+      row.instanceCount = member.instanceCount
+      row.connectionCount = member.facts.connectionCount
       return row
     }
   }

@@ -1,5 +1,5 @@
-import Detectors
 import Analysis
+import Detectors
 
 // When an answer that looks safe is not: a member with incomplete lists, and an instance that is held twice.
 extension Registry {
@@ -41,7 +41,8 @@ extension Registry {
       let known = [expiry, expiry + Tolerance.deadConnection].first { $0 > now }
       return (true, known ?? .max)
     }
-    return holders.isEmpty || holders.contains(nil) ? nil : (false, now)
+    guard !holders.isEmpty, !holders.contains(nil) else { return nil }
+    return (false, now)
   }
 
   /// The time until which the providers of a member that has just restarted may be held twice.
@@ -62,14 +63,14 @@ extension Registry {
   private var possibleStarts: [(address: String, at: Int64)] {
     let all = answering.filter { !$0.isV1 }
     guard all.count > 1 else { return [] }
-    let firstChange = all.compactMap(\.facts.changedAt).min()
+    let firstChange = all.compactMap(\.facts.changedAt).reduce(.max, min)
     let counts = all.compactMap(\.facts.connectionCount)
     let hasOrphans =
       counts.count == members.count
       && counts.reduce(0, +) < all.compactMap(\.facts.clientCount).min() ?? 0
     var starts: [(address: String, at: Int64)] = []
     for member in all {
-      if let at = member.facts.changedAt, hasOrphans || at - (firstChange ?? at) > Self.togetherMs {
+      if let at = member.facts.changedAt, hasOrphans || at - firstChange > Self.togetherMs {
         starts.append((member.address, at))
       }
       if let at = member.answersSince, member.mayHaveJustStarted {

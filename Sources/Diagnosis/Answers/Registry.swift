@@ -1,5 +1,5 @@
-import Detectors
 package import Analysis
+import Detectors
 package import Primitives
 
 /// The instance lists that the members of a cluster have returned during a run.
@@ -10,7 +10,9 @@ package struct Registry: Sendable {
     package var namespace, group, name: String
 
     package init(namespace: String, group: String, name: String) {
-      (self.namespace, self.group, self.name) = (namespace, group, name)
+      self.namespace = namespace
+      self.group = group
+      self.name = name
     }
   }
 
@@ -18,7 +20,10 @@ package struct Registry: Sendable {
     package let ip: String
     package let port: Int
 
-    package init(ip: String, port: Int) { (self.ip, self.port) = (ip, port) }
+    package init(ip: String, port: Int) {
+      self.ip = ip
+      self.port = port
+    }
   }
 
   /// The state of one instance on one member.
@@ -31,7 +36,8 @@ package struct Registry: Sendable {
     package var holders: [String]?
 
     package init(state: ListingState, weight: Double?) {
-      (self.state, self.weight) = (state, weight)
+      self.state = state
+      self.weight = weight
     }
 
     package static let absent = Listing(state: .gone, weight: nil)
@@ -46,7 +52,9 @@ package struct Registry: Sendable {
     package let since: Int64
 
     package init(source: String, reason: Bilingual, since: Int64) {
-      (self.source, self.reason, self.since) = (source, reason, since)
+      self.source = source
+      self.reason = reason
+      self.since = since
     }
   }
 
@@ -113,7 +121,7 @@ package struct Registry: Sendable {
     members[index].hasAnswered = true
     members[index].hasRefused = false
     for service in services ?? Set(lists.keys).union(members[index].lists.keys) {
-      let old = members[index].lists[service] ?? [:]
+      let old = members[index].list(of: service)
       var new = lists[service] ?? [:]
       for address in old.keys where new[address] == nil && watched.map(address.matches) == true {
         new[address] = .absent
@@ -144,7 +152,9 @@ package struct Registry: Sendable {
     package let healthMs: Int64
 
     package init(differenceMs: Int64, faultMs: Int64, healthMs: Int64) {
-      (self.differenceMs, self.faultMs, self.healthMs) = (differenceMs, faultMs, healthMs)
+      self.differenceMs = differenceMs
+      self.faultMs = faultMs
+      self.healthMs = healthMs
     }
   }
 
@@ -186,8 +196,7 @@ package struct Registry: Sendable {
 
   /// The time after which a second read can confirm all that is unconfirmed, in ms.
   package func confirmationMs(_ patience: Patience) -> Int64 {
-    differences.open.values.filter { !$0.isLasting }.map(\.split.kind).map(waits(patience)).max()
-      ?? patience.differenceMs
+    differences.unconfirmed.map(\.split.kind).map(waits(patience)).max() ?? patience.differenceMs
   }
 
   /// 1.x spreads a change of health only with its checksums, every 5 s (`ServiceReporter`).
@@ -212,7 +221,7 @@ package struct Registry: Sendable {
 
   /// The services with a difference that has not lasted long enough to count.
   package var unconfirmedServices: Set<Service> {
-    Set(differences.open.values.filter { !$0.isLasting }.map(\.instance.service))
+    Set(differences.unconfirmed.map(\.instance.service))
   }
 
   /// True if the members show a fault that has not lasted long enough to count.

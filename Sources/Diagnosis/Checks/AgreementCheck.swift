@@ -30,7 +30,7 @@ package struct AgreementCheck {
   private let facts: Facts
 
   package init(_ facts: Facts, _ query: StatusQuery) {
-    let status = facts.status ?? ClusterStatus()
+    let status = facts.knownStatus
     let disputed = status.instances.filter(\.hasDisagreement)
     let unacknowledged = facts.withoutKnown
     self.facts = facts
@@ -42,10 +42,10 @@ package struct AgreementCheck {
     // All nodes can be wrong in the same way. A request that failed or was undone has its own task.
     wrongListings =
       unacknowledged.wrongListings.filter { row in
-        guard !row.isOver, row.isCertain, row.operations.isEmpty || row.mechanism == .oldConnection
+        guard !row.isOver, row.isCertain, row.operations.isEmpty || row.mechanism == .oldConnection,
+          query.selects(row.subject, in: status)
         else { return false }
-        return query.selects(row.subject, in: status)
-          && !disputed.contains { $0.subject.isSame(as: row.subject) }
+        return !disputed.contains { $0.subject.isSame(as: row.subject) }
       }.byInstance
     let filters = [query.what, query.service].compactMap(\.self)
     conclusion = fault(in: unacknowledged, filters: filters) ?? agreement(status, filters: filters)
@@ -59,7 +59,7 @@ package struct AgreementCheck {
     return switch conclusion {
     case .nodesDisagree, .consumersDisagree, .listedWrongly, .memberProblem, .malfunction: .no
     case .missingAnswers, .notComparable, .unreadInput, .noMatch: .unknown
-    case .noInstances where !facts.input.hasRecords && facts.registry == nil: .unknown
+    case .noInstances where !facts.hasLogsOrAnswers: .unknown
     case .noInstances, .mayDisagree, .someUnknown, .noDisagreement, .agree, .agreedUntilShutdown:
       .yes
     }
@@ -118,7 +118,7 @@ package struct AgreementCheck {
 extension StatusQuery {
   /// True if the query asks for the subject, by its address, its service or a node.
   fileprivate func selects(_ subject: Facts.Subject, in status: ClusterStatus) -> Bool {
-    guard service.map(subject.serviceOnly.names.contains) ?? true else { return false }
+    if let service, !subject.serviceOnly.names.contains(service) { return false }
     guard let what else { return true }
     return subject.mayHave(address: what) || subject.names.contains(what)
       || status.nodes.contains(what)
@@ -126,8 +126,22 @@ extension StatusQuery {
 
   /// True if the query selects the subject, or an instance that it may be.
   fileprivate func concerns(_ subject: Facts.Subject, in status: ClusterStatus) -> Bool {
-    selects(subject, in: status)
-      || subject.ip == nil
-        && status.instances.contains { $0.subject.listedService == subject.listedService }
+    if selects(subject, in: status) { return true }
+    guard subject.ip == nil else { return false }
+    return status.instances.contains { $0.subject.listedService == subject.listedService }
+  }
+}
+
+extension Facts {
+  package var hasLogsOrAnswers: Bool { input.hasRecords || registry != nil }
+
+  /// True if members were asked, and none or not all of them answered.
+  var lacksAnswers: Bool {
+    guard let registry else { return false }
+    return registry.members.isEmpty || !registry.silentNodes.isEmpty
+  }
+
+  package var areMembersWell: Bool {
+    members.allSatisfy(\.isWell) && nodeProblems.allSatisfy { $0.isOver || $0.kind == .logHole }
   }
 }

@@ -76,3 +76,8 @@ package enum AllClearCheck {
     return facts.older == nil ? .nothingWrong : .nothingWrongLately
   }
 }
+
+extension Facts {
+  /// The filters other than `--about`.
+  package var otherFilters: [Filter] { filters.filter { $0.option != "--about" } }
+}

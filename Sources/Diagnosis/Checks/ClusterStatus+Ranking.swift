@@ -17,12 +17,19 @@ extension ClusterStatus.Row {
       return needsAttention ? .needsAttention : .ordinary
     }
     // Whoever took an instance out of service needs to see that the result is unknown.
-    let isRemarkable =
-      lastChange?.kind == .offline || lastChange?.kind == .deregister || weight == 0
-      || (Array(nodes.values) + consumers.values).contains {
-        [.offline, .unhealthy, .hidden].contains($0.state)
-      }
-    return isRemarkable ? .needsAttention : .onlyUnknown
+    if [.offline, .deregister].contains(lastChange?.kind) || weight == 0 { return .needsAttention }
+    let states = Set(nodes.values.map(\.state) + consumers.values.map(\.state))
+    return states.isDisjoint(with: [.offline, .unhealthy, .hidden]) ? .onlyUnknown : .needsAttention
+  }
+
+  /// The cells of the nodes, then those of the consumers, each sorted by name.
+  package var cells: [(name: InputText, cell: ClusterStatus.Cell)] {
+    [nodes, consumers].flatMap { $0.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
+  }
+
+  /// The nodes and consumers whose state matches.
+  package func names(where matches: (ClusterStatus.State) -> Bool) -> [InputText] {
+    cells.filter { matches($0.cell.state) }.map(\.name)
   }
 }
 
@@ -38,17 +45,5 @@ extension ClusterStatus {
     status.instances = instances.filter { query.listsEveryMatch || $0.rank != .onlyUnknown }.ranked
     status.unknownCount += instances.count - status.instances.count
     return status
-  }
-}
-
-extension ClusterStatus.Row {
-  /// The cells of the nodes, then those of the consumers, each sorted by name.
-  package var cells: [(name: InputText, cell: ClusterStatus.Cell)] {
-    [nodes, consumers].flatMap { $0.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
-  }
-
-  /// The nodes and consumers whose state matches.
-  package func names(where matches: (ClusterStatus.State) -> Bool) -> [InputText] {
-    cells.filter { matches($0.cell.state) }.map(\.name)
   }
 }

@@ -1,9 +1,9 @@
 import Analysis
 package import Primitives
 
-// `status` is the same run with a `StatusQuery`, which adds a `ClusterStatus` to the report. `StatusVerdict` words
-// its answer. The states are the last steps of the history when the report is built, so `--until` stops the analysis
-// at that time. `DeployCheck` alone decides `--expect`: it passes only if every `DeployCheck.Condition` holds, and a
+// `status` is the same run with a `StatusQuery`, which adds a `ClusterStatus` to the facts. `StatusVerdict` words
+// its answer. The states are the last steps of the history when the facts are built, so `--until` stops the analysis
+// at that time. `DeployCheck` alone decides `--expect`: it passes only if it finds no `Obstacle`, and a
 // presumed state counts as unknown. Only such a run has a `DamageCheck` on each log, which finds lines that were not
 // understood. With `--timeout`, `WaitLoop` polls a live run, and confirms a success on the finished run, because a
 // live report lacks the newest seconds. For the same reason it reads small logs again every few seconds.
@@ -29,37 +29,8 @@ package struct StatusExpectation: Sendable, Equatable {
   }
 }
 
-/// Decides `status --expect`, which passes only if every `Condition` holds.
+/// Decides `status --expect`, which passes only if it finds no `Obstacle`.
 package struct DeployCheck {
-  private enum Condition: CaseIterable {
-    /// No node or consumer is known to have another state.
-    case nobodyContradicts
-    /// The logs or the cluster itself show which members it has.
-    case membersAreKnown
-    /// Each member has answered or, without a `nacos://` source, has logs.
-    case allMembersAreRead
-    case clusterIsRunning
-    /// The address is that of an instance, and not a typo.
-    case instanceIsNamed
-    /// Every file that could show a listing was read and understood.
-    case filesAreUnderstood
-    /// So was every line that could show a change since the state began.
-    case linesAreUnderstood
-    /// The state on each node and in each consumer is logged or safely inferred.
-    case statesAreKnown
-    /// No node lacks the instance only because it has just started or is nearly empty.
-    case absenceIsProved
-    /// No dead connection holds a copy that would be listed after the provider stops.
-    case instanceIsHeldOnce
-    /// A bare IP has no listed port that the logs do not name.
-    case portsAreKnown
-    /// With `--settle`, the logs show when the state began.
-    case startIsKnown
-    case stateHasSettled
-    /// A request that undid the state cannot still be in the buffer of an access log.
-    case requestsAreWritten
-  }
-
   /// How long before a state began a node's line may still concern it, in ms.
   private static let damageMarginMs = OwnDuration.minutes(1)
 
@@ -81,7 +52,7 @@ package struct DeployCheck {
   package init(_ expectation: StatusExpectation, _ facts: Facts) {
     self.expectation = expectation
     self.facts = facts
-    status = facts.status ?? ClusterStatus()
+    status = facts.knownStatus
     // The query also matches the IP of a node or consumer, and then selects other instances.
     rows = status.instances.filter { $0.subject.mayHave(address: expectation.address) }.map { row in
       var row = row
@@ -89,7 +60,7 @@ package struct DeployCheck {
       return row
     }
     waitingFor = names(where: contradicts)
-    let obstacles = Condition.allCases.compactMap(obstacle(to:))
+    let obstacles = [contradiction].compactMap(\.self) + inputGaps + hiddenListings + waits
     doubts = obstacles.filter { $0.kind == .doubt }
     if let contradiction = obstacles.first(where: { $0.kind == .contradiction }) {
       outcome = .no
@@ -129,58 +100,86 @@ package struct DeployCheck {
     return caveats
   }
 
-  private func obstacle(to condition: Condition) -> Obstacle? {
-    switch condition {
-    case .nobodyContradicts: return contradiction
-    case .membersAreKnown where facts.registry != nil:
-      return facts.lacksAnswers ? .missingAnswers : nil
-    case .membersAreKnown:
-      if status.nodes.isEmpty || facts.input.logs == .applications { return .noServers }
-      return status.areMembersKnown ? nil : .membersUnknown
-    case .allMembersAreRead:
-      return status.membersWithoutLogs.isEmpty ? nil : .missingMembers(status.membersWithoutLogs)
-    case .clusterIsRunning: return facts.shutdown.map(Obstacle.shutDown)
-    case .instanceIsNamed where rows.isEmpty:
-      guard let members = facts.registry?.members else { return .neverNamed }
-      return members.contains { $0.silentSince == nil } ? .neverSeen : .unreadInput
-    case .instanceIsNamed: return rows.contains(where: isNamed) ? nil : .portNotLogged
-    case .filesAreUnderstood:
-      return facts.inputProblems.map(\.source).allSatisfy(silentMembers.contains)
-        ? nil : .unreadInput
-    case .linesAreUnderstood:
-      let places = status.damagedLogs.filter(mayHideChange).map(\.place)
-      return places.isEmpty ? nil : .damagedLines(places: places)
-    case .statesAreKnown:
-      return unknown.allSatisfy(silentMembers.contains) ? nil : .unknownStates(names: unknown)
-    case .absenceIsProved:
-      let cells = rows.flatMap(\.cells).filter { isInFuture($0.cell.doubtfulUntil) }
-      guard isOffline, let until = cells.compactMap(\.cell.doubtfulUntil).max() else { return nil }
-      return .incompleteLists(names: Set(cells.map(\.name)).sorted(), until: until)
-    case .instanceIsHeldOnce:
-      let held = rows.filter { !$0.nodes.values.allSatisfy { $0.state == .gone } }
-      guard isOffline, let until = held.compactMap(\.secondCopyUntil).max(), isInFuture(until)
-      else { return nil }
-      if until == .max { return .heldByTwo }
-      let restarted = facts.nodeProblems.nodesDown(around: until - Tolerance.deadConnection)
-      return .heldTwice(until: until, nodesDown: restarted)
-    case .portsAreKnown:
-      guard isOffline, waitingFor.isEmpty else { return nil }
-      return rows.contains { $0.mayHaveOtherPorts && $0.subject.ip == address } ? .otherPorts : nil
-    case .startIsKnown:
-      guard !rows.isEmpty, waitingFor.isEmpty, unknown.isEmpty, expectation.settleMs > 0 else {
-        return nil
-      }
-      if facts.input == .answers, expectation.waitingSince == nil { return .needsTimeout }
-      return heldMs == nil ? .startUnknown : nil
-    case .stateHasSettled:
-      let held = heldMs ?? 0
-      return held >= expectation.settleMs ? nil : .notSettled(heldMs: held)
-    case .requestsAreWritten:
-      guard let start = expectation.waitingSince, rows.contains(where: restsOnRequests) else {
-        return nil
-      }
-      return status.at ?? start >= start + Tolerance.accessLogDelay ? nil : .notConfirmed
+  /// What the input lacks about the members and the instance, and what was not understood of it.
+  private var inputGaps: [Obstacle] {
+    var gaps: [Obstacle] = []
+    if facts.registry != nil {
+      if facts.lacksAnswers { gaps.append(.missingAnswers) }
+    } else if status.nodes.isEmpty || facts.input.logs == .applications {
+      gaps.append(.noServers)
+    } else if !status.areMembersKnown {
+      gaps.append(.membersUnknown)
     }
+    if !status.membersWithoutLogs.isEmpty {
+      gaps.append(.missingMembers(status.membersWithoutLogs))
+    }
+    if let shutdown = facts.shutdown { gaps.append(.shutDown(at: shutdown)) }
+    // The address may be a typo.
+    if !rows.contains(where: isNamed) { gaps.append(unnamedInstance) }
+    if !facts.inputProblems.map(\.source).allSatisfy(silentMembers.contains) {
+      gaps.append(.unreadInput)
+    }
+    let places = status.damagedLogs.filter(mayHideChange).map(\.place)
+    if !places.isEmpty { gaps.append(.damagedLines(places: places)) }
+    // The state on each node and in each consumer must be logged or safely inferred.
+    if !unknown.allSatisfy(silentMembers.contains) { gaps.append(.unknownStates(names: unknown)) }
+    return gaps
+  }
+
+  private var unnamedInstance: Obstacle {
+    guard rows.isEmpty else { return .portNotLogged }
+    guard let members = facts.registry?.members else { return .neverNamed }
+    return members.contains { $0.silentSince == nil } ? .neverSeen : .unreadInput
+  }
+
+  /// The ways in which an address that seems to be offline may be listed after all.
+  private var hiddenListings: [Obstacle] {
+    guard isOffline else { return [] }
+    var found: [Obstacle] = []
+    // A node may lack the instance only because it has just started or is nearly empty.
+    let cells = rows.flatMap(\.cells).filter { isInFuture($0.cell.doubtfulUntil) }
+    if let until = cells.compactMap(\.cell.doubtfulUntil).max() {
+      found.append(.incompleteLists(names: Set(cells.map(\.name)).sorted(), until: until))
+    }
+    // A dead connection may hold a copy that would be listed after the provider stops.
+    let held = rows.filter { !$0.nodes.values.allSatisfy { $0.state == .gone } }
+    if let until = held.compactMap(\.secondCopyUntil).max(), isInFuture(until) {
+      found.append(secondCopy(until: until))
+    }
+    // A bare IP may have a listed port that the logs do not name.
+    if waitingFor.isEmpty,
+      rows.contains(where: { $0.mayHaveOtherPorts && $0.subject.ip == address })
+    {
+      found.append(.otherPorts)
+    }
+    return found
+  }
+
+  private func secondCopy(until: Int64) -> Obstacle {
+    guard until != .max else { return .heldByTwo }
+    let restarted = facts.nodeProblems.nodesDown(around: until - Tolerance.deadConnection)
+    return .heldTwice(until: until, nodesDown: restarted)
+  }
+
+  /// Why the state is not known to have held for long enough.
+  private var waits: [Obstacle] {
+    var waits: [Obstacle] = []
+    if expectation.settleMs > 0, !rows.isEmpty, waitingFor.isEmpty, unknown.isEmpty {
+      if facts.input == .answers, expectation.waitingSince == nil {
+        waits.append(.needsTimeout)
+      } else if heldMs == nil {
+        waits.append(.startUnknown)
+      }
+    }
+    let held = heldMs ?? 0
+    if held < expectation.settleMs { waits.append(.notSettled(heldMs: held)) }
+    // A request that undid the state may still be in the buffer of an access log.
+    if let start = expectation.waitingSince, rows.contains(where: restsOnRequests),
+      status.at ?? start < start + Tolerance.accessLogDelay
+    {
+      waits.append(.notConfirmed)
+    }
+    return waits
   }
 
   /// Who has another state, and in which services.
@@ -192,19 +191,18 @@ package struct DeployCheck {
         groups.map { Dissent(names: $0[0].names(where: contradicts), services: $0.services) })
     }
     let weightless = rows.filter { $0.weight == 0 }
-    return isOffline || weightless.isEmpty ? nil : .noWeight(services: weightless.services)
+    guard !isOffline, !weightless.isEmpty else { return nil }
+    return .noWeight(services: weightless.services)
   }
 
   private func isInFuture(_ time: Int64?) -> Bool {
-    guard let time, let now = status.at else { return false }
-    return time > now
+    if let time, let now = status.at { time > now } else { false }
   }
 
-  /// The members without an answer, for which `membersAreKnown` has already failed.
+  /// The members without an answer, which `missingAnswers` already reports.
   private var silentMembers: [InputText] { facts.registry?.silentNodes ?? [] }
 
   private var isOffline: Bool { expectation.goal == .offline }
-
   private var address: InputText { expectation.address }
 
   private func contradicts(_ state: ClusterStatus.State) -> Bool {
@@ -216,10 +214,10 @@ package struct DeployCheck {
   /// The time at which the last state began; nil if that is not known for a node.
   private var since: Int64? {
     let nodes = rows.flatMap { row in
-      row.nodes.values.map { $0.provenSince ?? $0.since ?? row.lastChange?.at }
+      row.nodes.values.map { $0.settlesFrom ?? row.lastChange?.at }
     }
     // A consumer that never listed the instance has no time.
-    let consumers = rows.flatMap { $0.consumers.values.map { $0.provenSince ?? $0.since } }
+    let consumers = rows.flatMap { $0.consumers.values.map { $0.settlesFrom } }
     return nodes.contains(nil) ? nil : (nodes + consumers).compactMap(\.self).max()
   }
 
@@ -227,14 +225,12 @@ package struct DeployCheck {
 
   /// True if the row has the address, or its provider has deregistered so that the port does not matter.
   private func isNamed(_ row: ClusterStatus.Row) -> Bool {
-    if row.subject.address == address || row.subject.ip == address {
-      return true
-    }
+    if row.subject.address == address || row.subject.ip == address { return true }
     // An offline of the service that no line names and some node lacks may be that of another port.
-    return isOffline && row.lastChange?.kind == .deregister
-      && !facts.unresolvedIssues.contains {
-        $0.isLag && $0.subject.ip == nil && $0.subject.serviceOnly == row.subject.serviceOnly
-      }
+    guard isOffline, row.lastChange?.kind == .deregister else { return false }
+    return !facts.unresolvedIssues.contains {
+      $0.isLag && $0.subject.ip == nil && $0.subject.serviceOnly == row.subject.serviceOnly
+    }
   }
 
   /// True if no node pushed a list with the state, so that none would push its end either.
@@ -245,13 +241,10 @@ package struct DeployCheck {
   /// False if a later line shows the state, so that the damaged lines cannot have changed it.
   private func mayHideChange(_ log: ClusterStatus.DamagedLog) -> Bool {
     guard let until = log.until else { return true }
-    let starts: [Int64?] = rows.flatMap { (row: ClusterStatus.Row) -> [Int64?] in
-      guard let name = log.application else {
-        return row.nodes.values.map { $0.since.map { $0 - Self.damageMarginMs } }
-      }
-      return [row.consumers[name]?.since]
+    if let name = log.application {
+      return rows.contains { $0.consumers[name]?.since ?? .min < until }
     }
-    return starts.contains { $0 ?? .min < until }
+    return rows.flatMap(\.nodes.values).contains { $0.since ?? .min < until + Self.damageMarginMs }
   }
 
   private func names(where matches: (ClusterStatus.State) -> Bool) -> [InputText] {
@@ -261,4 +254,8 @@ package struct DeployCheck {
 
 extension [ClusterStatus.Row] {
   fileprivate var services: [InputText] { Set(compactMap(\.subject.service)).sorted() }
+}
+
+extension ClusterStatus.Cell {
+  fileprivate var settlesFrom: Int64? { provenSince ?? since }
 }

@@ -15,14 +15,13 @@ package struct DroppedInstances {
 
   /// - Complexity: O(drops + timelines)
   package init(_ drops: [Facts.Finding], in facts: Facts, isKnown: (_ time: Int64) -> Bool) {
-    let timelines = Dictionary(
-      firstOf: facts.timelines.map { ($0.subject.instanceOnly, $0) })
+    let timelines = Dictionary(firstOf: facts.timelines.map { ($0.subject.instanceOnly, $0) })
     func history(_ drop: Facts.Finding) -> Facts.Timeline.NodeHistory? {
       timelines[drop.subject.instanceOnly]?.nodes.first { drop.nodes.affected.contains($0.node) }
     }
     func returnTime(_ drop: Facts.Finding) -> Int64? {
       history(drop)?.periods.first {
-        [.shown, .offline].contains($0.state) && $0.from ?? .min > drop.interval.to ?? .max
+        [.shown, .offline].contains($0.state) && $0.interval.begins(after: drop.interval.upperBound)
       }?.from
     }
     let instances = drops.grouped(by: \.subject.instanceOnly)
@@ -42,7 +41,9 @@ package struct DroppedInstances {
 
 extension Facts.Finding {
   package var isDroppedInstance: Bool {
-    subject.ip != nil && matches(.instanceExpired) && !matches(.instanceExpired, .stays)
-      || matches(.expiredWhileBeating) || matches(.lostInRestart)
+    guard matches(.instanceExpired) else {
+      return matches(anyOf: .expiredWhileBeating, .lostInRestart)
+    }
+    return subject.ip != nil && !matches(.instanceExpired, .stays)
   }
 }

@@ -11,10 +11,10 @@ extension Incident {
   }
 
   /// Nil if only the main finding is left to name, and other causes already explain it.
-  package func trigger(in allFacts: Facts, hasOtherCauses: Bool) -> Trigger? {
+  package func trigger(in facts: Facts, hasOtherCauses: Bool) -> Trigger? {
     let lagCause = operations.first?.effects.compactMap(\.lag?.cause).first
     // A cause that is acknowledged in `--known` belongs to no incident.
-    if let problem = mainProblem ?? allFacts.nodeProblems.first(where: { $0.id == lagCause }) {
+    if let problem = mainProblem ?? facts.nodeProblems.first(where: { $0.id == lagCause }) {
       guard let reason = findings.borrowed.first(where: problem.isExplained) else {
         return .nodeProblem(problem)
       }
@@ -45,22 +45,23 @@ extension Incident {
   }
 
   /// The finding that one of these nodes could not get the state that an offline had set.
-  package func raftOutage(of nodes: [InputText], after operation: Facts.Operation) -> Facts
-    .Finding?
+  package func raftOutage(of nodes: [InputText], after operation: Facts.Operation) -> Facts.Finding?
   {
     guard [.offline, .write].contains(operation.guess.kind) else { return nil }
-    return faults(.raftGroupStuck).first {
-      $0.matches(.raftGroupStuck, .metadata) && $0.nodes.affected.contains(where: nodes.contains)
-        && $0.interval.to ?? .max >= operation.began ?? .min
+    return faults(.raftGroupStuck).first { outage in
+      if let began = operation.began, outage.interval.ends(before: began) { return false }
+      return outage.matches(.raftGroupStuck, .metadata)
+        && outage.nodes.affected.contains(where: nodes.contains)
     }
   }
 
   /// Nil unless the same Raft outage explains all these rows.
-  package func raftOutage(explaining harm: Harm, after operation: Facts.Operation) -> Facts
-    .Finding?
+  package func raftOutage(explaining harm: Harm, after operation: Facts.Operation) -> Facts.Finding?
   {
-    guard let outage = raftOutage(of: harm.nodes, after: operation) else { return nil }
-    return harm.nodes.allSatisfy(outage.nodes.affected.contains) ? outage : nil
+    guard let outage = raftOutage(of: harm.nodes, after: operation),
+      harm.nodes.allSatisfy(outage.nodes.affected.contains)
+    else { return nil }
+    return outage
   }
 }
 
@@ -73,6 +74,12 @@ extension Facts.Finding {
   /// The logs prove an error, but its text gives only the usual cause.
   package var certaintyAsCause: Certainty {
     isLoggedError ? min(verdict, .ofInferredCause) : verdict
+  }
+
+  /// True if the finding reports a bad result of a requested operation.
+  fileprivate var isOperationResult: Bool {
+    guard severity >= .warning, subject != Facts.Subject() else { return false }
+    return nodes.operated != nil || nodes.executed != nil
   }
 }
 
@@ -109,6 +116,30 @@ extension Facts.NodeProblem {
 }
 
 extension Facts {
+  /// The indices of the findings that no node problem caused, and of all failed calls and results of operations.
+  package var independentFindings: [Int] {
+    let caused = consequenceIDs
+    return findings.borrowed.indices {
+      !caused.contains($0.id) || $0.isOperationResult || $0.isAboutCalls
+    }
+  }
+
+  /// The histories of the instances that the incident's operations and findings are about, the main one first.
+  package func instanceHistories(of incident: Incident) -> [Timeline] {
+    var remaining = Dictionary(grouping: timelines.indices) { timelines[$0].subject.ip }
+    let subjects = incident.operations.map(\.guess.subject) + incident.subjects
+    return (subjects + incident.findings.map(\.subject)).compactMap { subject in
+      let matches = remaining[subject.ip, default: []].filter {
+        timelines[$0].subject.isSame(as: subject)
+      }
+      // A history without a port is a second view of the same instance.
+      guard let best = matches.first(where: { timelines[$0].subject.port != nil }) ?? matches.first
+      else { return nil }
+      remaining[subject.ip]?.removeAll { timelines[$0].subject.isSame(as: timelines[best].subject) }
+      return timelines[best]
+    }
+  }
+
   /// The lines of a row from its own time; others only show that the instance had registered.
   package func evidence(near row: WrongListing) -> [String] {
     row.evidence.filter { evidence[$0]?.at ?? .min >= row.from - Tolerance().split }

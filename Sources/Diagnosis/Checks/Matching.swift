@@ -12,7 +12,9 @@ package struct Matching {
     package var leadID: String?
 
     package init(ids: [String], group: AnyHashable = 0, leadID: String? = nil) {
-      (self.ids, self.group, self.leadID) = (ids, group, leadID)
+      self.ids = ids
+      self.group = group
+      self.leadID = leadID
     }
   }
 
@@ -26,11 +28,12 @@ package struct Matching {
     old: [Item], new: [Item], merges: Bool = false,
     isAlike: (_ old: Int, _ new: Int) -> Bool = { _, _ in true }
   ) {
-    let owners = Dictionary(
-      firstOf: old.indices.flatMap { index in old[index].ids.map { ($0, index) } })
+    func indicesByID(_ items: [Item]) -> [String: Int] {
+      Dictionary(firstOf: items.indices.flatMap { index in items[index].ids.map { ($0, index) } })
+    }
+    let owners = indicesByID(old)
+    let holders = indicesByID(new)
     var unclaimed = Set(old.indices)
-    let holders = Dictionary(
-      firstOf: new.indices.flatMap { index in new[index].ids.map { ($0, index) } })
     let heirs = old.indices.map { index in
       Self.heir(of: old[index]) { id in owners[id] == index ? holders[id] : nil }
     }

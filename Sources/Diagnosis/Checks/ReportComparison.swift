@@ -31,10 +31,10 @@ package struct ReportComparison: Sendable {
 
   /// A finding, node problem or unresolved issue from one or both reports.
   package struct ComparedItem: Sendable {
-    package var change: Change
+    package var change = Change.new
     package var kind: ItemKind
     /// True if the item is a consequence of a node problem and is reported with it.
-    package var isConsequence: Bool
+    package var isConsequence = false
     /// The finding from the new report, or from the old one if it is gone.
     package var finding: Facts.Finding
     /// The finding from the old report, or nil if it is new.
@@ -81,15 +81,17 @@ package struct ReportComparison: Sendable {
     self.new = new.span
     let names = Set(new.nodes.map(\.id))
     missingNodes = old.nodes.map(\.id).filter { !names.contains($0) }
-    isBackwards = (new.span.to ?? .max) < (old.span.to ?? .min)
+    isBackwards = old.span.to.map(new.span.ends(before:)) == true
     isSameRelease = old.tool.version == new.tool.version && old.tool.patterns == new.tool.patterns
     let isWhole = old.includesNodeProblems && new.includesNodeProblems
     match(old.compared(isWhole), new.compared(isWhole))
     let known = Set(new.known.flatMap(\.matches))
     for place in items.indices { items[place].isKnown = known.contains(items[place].finding.id) }
-    func key(_ one: ComparedItem) -> (Int, Int, Int64, String) {
-      let finding = one.finding
-      return (one.change.rank, -finding.severity.rank, finding.interval.from ?? .min, finding.id)
+    func key(_ item: ComparedItem) -> (Int, Int, Int64, String) {
+      (
+        item.change.rank, -item.finding.severity.rank, item.finding.interval.lowerBound,
+        item.finding.id
+      )
     }
     items.sort { key($0) < key($1) }
     judge(level)
@@ -104,17 +106,20 @@ package struct ReportComparison: Sendable {
   }
 
   private mutating func match(_ old: [ComparedItem], _ new: [ComparedItem]) {
-    func item(_ one: ComparedItem) -> Matching.Item {
-      Matching.Item(ids: [one.finding.id], group: MatchKey(one.finding))
+    func item(_ compared: ComparedItem) -> Matching.Item {
+      Matching.Item(ids: [compared.finding.id], group: MatchKey(compared.finding))
     }
     let matching = Matching(old: old.map(item), new: new.map(item))
     for (var item, earlier) in zip(new, matching.earlier) {
-      item.before = earlier.first.map { old[$0].finding }
-      item.change = Change(item.finding, item.before)
+      if let index = earlier.first {
+        item.before = old[index].finding
+        item.change = item.finding.change(since: old[index].finding)
+      }
       items.append(item)
     }
     for var item in matching.missing.map({ old[$0] }) {
-      (item.before, item.change) = (item.finding, .gone)
+      item.before = item.finding
+      item.change = .gone
       items.append(item)
     }
   }
@@ -140,16 +145,13 @@ package struct ReportComparison: Sendable {
   }
 
   private mutating func judge(_ level: Severity) {
-    let before = items.filter { item in
-      item.before.map { $0.isOngoing && $0.severity >= level } ?? false
-    }
+    let before = items.filter { $0.before?.isProblem(from: level) == true }
     previouslyOngoingCount = before.count { !$0.isConsequence }
-    let begin = new.from ?? .min
     unseenSince = before.filter { $0.change == .gone }.compactMap(\.finding.interval.from)
-      .filter { $0 < begin }.min()
-    let goOn = items.filter {
-      $0.change != .gone && $0.change != .new && !$0.isKnown && $0.finding.isOngoing
-        && $0.finding.severity >= level
+      .filter { new.begins(after: $0) }.min()
+    let goOn = items.filter { item in
+      guard ![.gone, .new].contains(item.change), !item.isKnown else { return false }
+      return item.finding.isProblem(from: level)
     }
     let fresh = items.filter { $0.isNew(from: level) }
     if !goOn.isEmpty {
@@ -170,40 +172,32 @@ package struct ReportComparison: Sendable {
 extension ReportComparison.ComparedItem {
   /// True if the item is new or worse, not acknowledged, and of at least this severity.
   fileprivate func isNew(from level: Severity) -> Bool {
-    (change == .new || change == .worse) && !isKnown && finding.severity >= level
+    [.new, .worse].contains(change) && !isKnown && finding.severity >= level
   }
 }
 
-extension ReportComparison.Change {
-  fileprivate init(_ finding: Facts.Finding, _ before: Facts.Finding?) {
-    guard let before else {
-      self = .new
-      return
-    }
-    if finding.severity > before.severity || before.healed == true && finding.healed == false {
-      self = .worse
-    } else if finding.isOngoing {
-      self = .goesOn
-    } else {
-      self = before.isOngoing ? .healed : .same
-    }
+extension Facts.Finding {
+  fileprivate func isProblem(from level: Severity) -> Bool { isOngoing && severity >= level }
+
+  fileprivate func change(since before: Self) -> ReportComparison.Change {
+    let hasReturned = before.healed == true && healed == false
+    if severity > before.severity || hasReturned { return .worse }
+    if isOngoing { return .goesOn }
+    return before.isOngoing ? .healed : .same
   }
 }
 
 extension Facts {
   /// The report's items to compare; only findings if `isWhole` is false because one report lacks the other lists.
   fileprivate func compared(_ isWhole: Bool) -> [ReportComparison.ComparedItem] {
+    typealias Item = ReportComparison.ComparedItem
     let caused = isWhole ? consequenceIDs : []
-    func item(_ finding: Finding, _ kind: ReportComparison.ItemKind)
-      -> ReportComparison.ComparedItem
-    {
-      ReportComparison.ComparedItem(
-        change: .new, kind: kind, isConsequence: kind == .finding && caused.contains(finding.id),
-        finding: finding)
+    let items = findings.map {
+      Item(kind: .finding, isConsequence: caused.contains($0.id), finding: $0)
     }
-    let findings = findings.map { item($0, .finding) }
-    guard isWhole else { return findings }
-    return unresolvedIssues.map { item($0.asFinding, .open) }
-      + nodeProblems.map { item($0.asFinding(among: self.findings), .nodeProblem) } + findings
+    guard isWhole else { return items }
+    return unresolvedIssues.map { Item(kind: .open, finding: $0.asFinding) }
+      + nodeProblems.map { Item(kind: .nodeProblem, finding: $0.asFinding(among: findings)) }
+      + items
   }
 }

@@ -33,7 +33,7 @@ package struct RuledOutCauses {
         finding.matches(.heartbeatAfterOffline) && finding.severity == .info
           && finding.evidence.contains(where: operation.evidence.contains)
       }
-      evidence += harmless?.evidence.filter { !operation.evidence.contains($0) } ?? []
+      if let harmless { evidence += harmless.evidence.filter { !operation.evidence.contains($0) } }
       suspects.append(
         operation.kind == .offline
           ? .heartbeatsAfterOffline(count: harmless?.measured[.beats]) : .heartbeats(cause))
@@ -54,7 +54,8 @@ package struct RuledOutCauses {
 
 extension Facts.Operation {
   fileprivate func ruledOut(_ name: CandidateCause.Name) -> Facts.Cause? {
-    guard let cause = differential.first(where: { $0.cause == name }) else { return nil }
-    return cause.verdict == .ruledOut ? cause : nil
+    guard let cause = differential.first(where: { $0.cause == name }), cause.verdict == .ruledOut
+    else { return nil }
+    return cause
   }
 }

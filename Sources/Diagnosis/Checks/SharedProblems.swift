@@ -5,14 +5,14 @@ package import Primitives
 /// Detects problems that hit many clusters at once, which points to a common external cause.
 package struct SharedProblems: Sendable {
   /// The starts of problems that several clusters may share, by kind of problem.
-  private var occurrences: [String: [ProblemOccurrence]] = [:]
+  private var occurrences: [String: [Occurrence]] = [:]
 
   package init() {}
 
   /// Records the problems of the cluster with this index.
   package mutating func add(_ facts: Facts, of cluster: Int) {
     for (kind, interval) in facts.problemOccurrences {
-      occurrences[kind, default: []].append(ProblemOccurrence(cluster: cluster, interval: interval))
+      occurrences[kind, default: []].append(Occurrence(cluster: cluster, interval: interval))
     }
   }
 
@@ -27,12 +27,15 @@ package struct SharedProblems: Sendable {
   }
 
   /// One occurrence of a problem in one cluster.
-  struct ProblemOccurrence: Sendable {
+  private struct Occurrence: Sendable {
     /// The cluster's index, in insertion order.
     var cluster: Int
     var interval: Facts.Interval
-    var at: Int64 { interval.from ?? 0 }
+    var at: Int64 { interval.start }
+    var order: (Int64, Int) { (at, cluster) }
   }
+
+  private typealias Group = (kind: String, all: [Occurrence])
 
   /// Problems that begin in different clusters within this many ms of each other may count as one shared problem.
   ///
@@ -45,45 +48,36 @@ package struct SharedProblems: Sendable {
 
   /// The problems that many clusters share, in time order; `names` are those of the clusters by index.
   package func events(during span: Facts.Interval, names: [InputText]) -> [Event] {
-    let minutes = max(1, ((span.to ?? 0) - (span.from ?? 0)) / SharedProblems.simultaneousMs)
-    var groups: [(kind: String, all: [ProblemOccurrence])] = []
-    for (kind, all) in occurrences {
-      groups += SharedProblems.groups(of: all, minutes: Double(minutes)).map { (kind, $0) }
+    let minutes = Double(max(1, (span.end - span.start) / Self.simultaneousMs))
+    let groups = occurrences.flatMap { kind, all in
+      Self.groups(of: all, minutes: minutes).map { Group(kind, $0) }
     }
-    groups.sort { ($0.all[0].at, $0.kind) < ($1.all[0].at, $1.kind) }
-    var begin = Int64.min
-    var events: [[(kind: String, all: [ProblemOccurrence])]] = []
-    for group in groups {
-      if let last = events.indices.last, group.all[0].at - begin < SharedProblems.simultaneousMs {
-        events[last].append(group)
+    var events: [[Group]] = []
+    for group in groups.sorted(on: { ($0.all[0].at, $0.kind) }, by: <) {
+      if let first = events.last?.first, group.all[0].at - first.all[0].at < Self.simultaneousMs {
+        events[events.count - 1].append(group)
       } else {
         events.append([group])
-        begin = group.all[0].at
       }
     }
     return events.map { event($0, names: names) }
   }
 
-  private func event(
-    _ groups: [(kind: String, all: [ProblemOccurrence])], names clusters: [InputText]
-  ) -> Event {
-    let all = groups.flatMap(\.all).sorted { ($0.at, $0.cluster) < ($1.at, $1.cluster) }
-    var seen: Set<Int> = []
-    let names = all.filter { seen.insert($0.cluster).inserted }.map { clusters[$0.cluster] }
+  private func event(_ groups: [Group], names: [InputText]) -> Event {
+    let all = groups.flatMap(\.all).sorted(on: \.order, by: <)
     let kinds = groups.map { (kind: $0.kind, count: $0.all.count) }
     return Event(
-      kinds: kinds.sorted { $0.count != $1.count ? $0.count > $1.count : $0.kind < $1.kind },
-      clusters: names,
+      kinds: kinds.sorted(on: { (-$0.count, $0.kind) }, by: <),
+      clusters: all.map(\.cluster).distinct.map { names[$0] },
       interval: Facts.Interval(from: all.first?.at, to: all.compactMap(\.interval.to).max()))
   }
 
   /// Groups occurrences that began in the same minute; each group is in time order and has a cluster only once.
   ///
   /// The busiest minute is extracted first, so that an earlier outlier does not split it.
-  private static func groups(of all: [ProblemOccurrence], minutes: Double) -> [[ProblemOccurrence]]
-  {
-    var rest = all.sorted { ($0.at, $0.cluster) < ($1.at, $1.cluster) }
-    var groups: [[ProblemOccurrence]] = []
+  private static func groups(of all: [Occurrence], minutes: Double) -> [[Occurrence]] {
+    var rest = all.sorted(on: \.order, by: <)
+    var groups: [[Occurrence]] = []
     while groups.count < maxEventsPerKind, let minute = fullestMinute(rest) {
       guard !isCoincidence(minute.count, of: rest.count, minutes: minutes) else { break }
       groups.append(Array(rest[minute]))
@@ -92,7 +86,7 @@ package struct SharedProblems: Sendable {
     return groups
   }
 
-  private static func fullestMinute(_ sorted: [ProblemOccurrence]) -> Range<Int>? {
+  private static func fullestMinute(_ sorted: [Occurrence]) -> Range<Int>? {
     var best: Range<Int>?
     var first = 0
     for last in sorted.indices {
@@ -117,21 +111,22 @@ extension Facts {
   /// Problems that other clusters may share: node problems, and faults that no node problem explains.
   ///
   /// Each kind is listed at most once a minute, and the list has at most `maxOccurrences` elements.
-  var problemOccurrences: [(kind: String, interval: Interval)] {
+  fileprivate var problemOccurrences: [(kind: String, interval: Interval)] {
     // A fault already present when the logs begin has no known start time.
-    let start = (span.from ?? .min) &+ Tolerance.sameMoment
-    let faults = standaloneFindings.filter {
-      $0.severity >= .warning && !$0.isStanding && !$0.isAboutLogs
-        && $0.interval.from ?? .min > start
-    }
-    let all =
-      nodeProblems.filter { $0.kind != .misconfigured }.map {
-        ($0.kind?.rawValue ?? "", $0.interval)
+    let start = span.lowerBound &+ Tolerance.sameMoment
+    let faults = standaloneFindings.filter { finding in
+      guard finding.severity >= .warning, finding.interval.begins(after: start) else {
+        return false
       }
+      return !finding.isStanding && !finding.isAboutLogs
+    }
+    let problems = nodeProblems.filter { $0.kind != .misconfigured }
+    let all =
+      problems.map { ($0.kind?.rawValue ?? "", $0.interval) }
       + faults.map { ($0.rule, $0.interval) }
     var last: [String: Int64] = [:]
     var beginnings: [(kind: String, interval: Interval)] = []
-    for (kind, interval) in all.sorted(by: { $0.1.from ?? .min < $1.1.from ?? .min }) {
+    for (kind, interval) in all.sorted(on: \.1.lowerBound, by: <) {
       guard let from = interval.from, !SyntheticTime.holds(from),
         beginnings.count < Facts.maxOccurrences
       else { continue }

@@ -15,20 +15,18 @@ package struct SlowedLink {
     among links: [Facts.SyncStatistics], problems: [Facts.NodeProblem], findings: [Facts.Finding]
   ) -> [SlowedLink] {
     // Sends to a node that has just started are always slow.
-    var faults = problems.filter { $0.kind != .down }.map {
-      (nodes: $0.nodes, interval: $0.interval)
-    }
-    faults += findings.borrowed.filter { $0.matches(.syncDelay) }.map {
-      ($0.nodes.affected, $0.interval)
-    }
+    let faults =
+      problems.filter { $0.kind != .down }.map { (nodes: $0.nodes, interval: $0.interval) }
+      + findings.borrowed.filter { $0.matches(.syncDelay) }.map {
+        (nodes: $0.nodes.affected, interval: $0.interval)
+      }
     return links.compactMap { link in
-      link.degradations.filter { period in
-        period.slowestMs > 0
-          && faults.contains { nodes, interval in
-            period.from <= interval.to ?? .max && period.to + Self.leadMs >= interval.from ?? .min
-              && (nodes.contains(link.from) || nodes.contains(link.to))
-          }
-      }.max { $0.slowestMs < $1.slowestMs }.map { SlowedLink(link: link, period: $0) }
+      let own = faults.filter { $0.nodes.contains(link.from) || $0.nodes.contains(link.to) }
+      let slowed = link.degradations.filter { period in
+        let span = Facts.Interval(from: period.from, to: period.to + Self.leadMs)
+        return period.slowestMs > 0 && own.contains { $0.interval.overlaps(span) }
+      }
+      return slowed.max { $0.slowestMs < $1.slowestMs }.map { SlowedLink(link: link, period: $0) }
     }
   }
 }

@@ -6,7 +6,7 @@ package enum StatusOutcome: String, Sendable {
 }
 
 extension DeployCheck {
-  /// The reason why a condition does not hold.
+  /// The reason why the check does not pass.
   package enum Obstacle: Hashable {
     case otherState([Dissent])
     case noWeight(services: [InputText])

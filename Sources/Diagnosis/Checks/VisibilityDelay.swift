@@ -45,12 +45,10 @@ extension Facts {
     let rows = Dictionary(grouping: wrongListings, by: \.operations.first)
     operations.borrowed.visit { operation in
       guard operation.isAsked || operation.hasLag else { return }
-      let listings = operation.hasLag ? (rows[operation.id] ?? []).byNode : []
+      let listings = operation.hasLag ? rows[operation.id, default: []].byNode : []
       operation.effects.borrowed.visit { effect in
         let sample = sample(effect, listings.first { $0.node == effect.node })
-        guard sample != nil || effect.state == .notEvaluable || effect.state == .applied else {
-          return
-        }
+        guard sample != nil || [.notEvaluable, .applied].contains(effect.state) else { return }
         let index = delays.firstIndex { $0.node == effect.node } ?? delays.count
         if index == delays.count { delays.append(VisibilityDelay(node: effect.node)) }
         delays[index].append(sample, isPending: effect.lag?.isOver == false)
@@ -64,14 +62,34 @@ extension Facts {
     }
   }
 
+  /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
+  package func inferredNodes(of operation: Operation) -> [InputText] {
+    let timely = operation.effects.filter { $0.lag == nil }
+    let silent = timely.filter { $0.state == .notEvaluable }
+    let applied = timely.filter { $0.state == .applied }
+    guard !silent.isEmpty, let moment = applied.compactMap(\.interval?.to).max(),
+      let timeline = timelines.borrowed.first(where: { $0.subject.isSame(as: operation.subject) })
+    else { return [] }
+    return timeline.nodes.filter { history in
+      silent.contains { $0.node == history.node }
+        && history.periods.last { !$0.interval.begins(after: moment) }?.state == .offline
+    }.map(\.node)
+  }
+
   private func sample(_ effect: NodeEffect, _ listing: ListedTime?) -> VisibilityDelay.Sample? {
     guard let lag = effect.lag, lag.isCertain else {
       guard effect.state == .applied, let delay = effect.delayMs else { return nil }
       return .init(milliseconds: Int64(max(0, delay.low) + max(0, delay.high)) / 2)
     }
-    let isMissed = effect.state == .notApplied
-    return .init(
-      milliseconds: listing?.milliseconds ?? lag.milliseconds, isLowerBound: isMissed || !lag.isOver
-    )
+    let isOpen = effect.state == .notApplied || !lag.isOver
+    return .init(milliseconds: listing?.milliseconds ?? lag.milliseconds, isLowerBound: isOpen)
   }
+}
+
+extension Facts.Operation {
+  /// True if the server answered the request with an HTTP error.
+  package var isRejected: Bool { status ?? 200 >= 400 }
+
+  /// True for a successful update to weight 0, which operators use instead of an offline.
+  package var setsZeroWeight: Bool { kind == .update && weight?.to == 0 && !isRejected }
 }

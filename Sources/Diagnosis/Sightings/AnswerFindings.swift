@@ -12,10 +12,9 @@ struct AnswerFindings {
 
   init(_ registry: Registry, names: MemberNames, facts: Facts) {
     let lasting = registry.differences.lasting
-    open = lasting.prefix(ListDifferences.maxCount).map {
-      Facts.Finding($0, names, at: facts.span.end)
-    }
-    ended = registry.differences.ended.map { Facts.Finding($0, names, at: facts.span.end) }
+    let end = facts.span.end
+    open = lasting.prefix(ListDifferences.maxCount).map { Facts.Finding($0, names, at: end) }
+    ended = registry.differences.ended.map { Facts.Finding($0, names, at: end) }
     omittedCount = lasting.count - open.count
     let isWell = registry.isComplete && facts.members.allSatisfy(\.isWell)
     followsRestart = isWell && registry.restartExpiry ?? .min > registry.span.end
@@ -37,13 +36,9 @@ extension Facts {
       omittedCounts["findings", default: 0] += differences.omittedCount
     }
     for finding in open + differences.ended where !finding.matches(.listsDiffer, .differing) {
-      let kind: Detectors.WrongListing.Kind =
-        finding.matches(.listsDiffer, .missing) ? .missing : .stale
       for node in finding.nodes.affected {
-        var row = WrongListing(
-          kind, finding.subject, on: node, from: finding.start, to: finding.end,
-          isOver: finding.healed == true)
-        row.finding = finding.id
+        var row = WrongListing(finding.subject, on: node, reportedBy: finding)
+        if finding.matches(.listsDiffer, .missing) { row.kind = .missing }
         if finding.matches(.listsDiffer, .offline) { row.mechanism = .offlineNotReceived }
         add(row)
       }
@@ -56,22 +51,21 @@ extension Facts {
   }
 
   /// The differences between the lists that a problem explains, and no other has.
-  func differences(explainedBy problem: NodeProblem, _ details: Analysis.NodeProblem)
-    -> [Finding]
-  {
+  func differences(explainedBy problem: NodeProblem, _ details: Analysis.NodeProblem) -> [Finding] {
     guard details.blocksChanges || details.kind == .missingCopy else { return [] }
     let explained = nodeProblems.consequenceIDs
     // Answers show a fault only once the members have dropped each other.
     let onset = problem.blockage.window(for: [.distro, .raft])?.lowerBound.milliseconds
-    return findings.filter { one in
-      guard one.isFromAnswers, !explained.contains(one.id),
-        one.healed != true || one.interval.to ?? .max >= onset ?? .min,
-        !problem.isOver || one.start <= problem.interval.to ?? .max
-      else { return false }
+    return findings.filter { finding in
+      guard finding.isFromAnswers, !explained.contains(finding.id) else { return false }
+      if finding.healed == true, let onset, finding.interval.ends(before: onset) { return false }
+      if problem.isOver, problem.interval.ends(before: finding.start) { return false }
       // Offline states and weights travel through raft, and registrations do not.
-      let isOfRaft = one.matches(.listsDiffer, .offline) || one.matches(.listsDiffer, .differing)
-      let isOnNodes = one.nodes.affected.allSatisfy(problem.nodes.contains)
-      if details.kind == .missingCopy { return isOnNodes && one.matches(.listsDiffer, .missing) }
+      let isOfRaft = [.offline, .differing].contains(RuleVariant(rawValue: finding.variant))
+      let isOnNodes = finding.nodes.affected.allSatisfy(problem.nodes.contains)
+      if details.kind == .missingCopy {
+        return isOnNodes && finding.matches(.listsDiffer, .missing)
+      }
       if details.isRaftOnly { return isOfRaft && isOnNodes }
       return details.kind == .misconfigured || !isOfRaft || !problem.candidates.contains(.syncPort)
     }
@@ -94,12 +88,10 @@ extension Facts.Finding {
     if variant == .main, difference.ended == nil, to - difference.began > Tolerance.deadConnection {
       details.extraCopy = .needsRestart
     }
-    let parts = [subject.namespace, subject.group, subject.service, subject.address].compactMap {
-      $0?.unredacted
-    }
+    let parts = [subject.namespace, subject.group, subject.service, subject.address]
+    let key = parts.compactMap { $0?.unredacted } + [String(difference.began)]
     self.init(
-      id: StableID(parts + [String(difference.began)]).text(prefix: "f-"),
-      rule: Rule.listsDiffer.rawValue,
+      id: StableID(key).text(prefix: "f-"), rule: Rule.listsDiffer.rawValue,
       variant: variant.rawValue, severity: difference.severity, verdict: difference.verdict,
       subject: subject,
       nodes: Facts.NodeRoles(affected: difference.split.affected.map { names[$0] }),
@@ -110,13 +102,12 @@ extension Facts.Finding {
   init(
     _ risk: MemberRisk, during interval: Facts.Interval, isOver: Bool, name: (String) -> InputText
   ) {
+    let id = StableID([Rule.clusterRisk.rawValue, risk.key, String(interval.start)])
     self.init(
-      id: StableID([Rule.clusterRisk.rawValue, risk.key, String(interval.start)]).text(
-        prefix: "f-"),
-      rule: Rule.clusterRisk.rawValue, variant: risk.variant.rawValue, severity: risk.severity,
-      verdict: risk.verdict, nodes: Facts.NodeRoles(affected: risk.members.map(name)),
-      interval: interval,
-      healed: isOver, origin: .rule(Details(detail: InputText(risk.detail), risk: risk)),
+      id: id.text(prefix: "f-"), rule: Rule.clusterRisk.rawValue, variant: risk.variant.rawValue,
+      severity: risk.severity, verdict: risk.verdict,
+      nodes: Facts.NodeRoles(affected: risk.members.map(name)), interval: interval, healed: isOver,
+      origin: .rule(Details(detail: InputText(risk.detail), risk: risk)),
       references: risk.bugs.map(\.url), restsOnAnswers: true)
   }
 
@@ -128,12 +119,21 @@ extension Facts.Finding {
     self.init(
       id: StableID([malfunction.key, String(interval.start)]).text(prefix: "f-"),
       rule: malfunction.rule.rawValue, variant: malfunction.variant.rawValue,
-      severity: malfunction.severity,
-      verdict: malfunction.verdict,
+      severity: malfunction.severity, verdict: malfunction.verdict,
       nodes: Facts.NodeRoles(
         to: malfunction.absentMember.map(name), affected: malfunction.members.map(name)),
       interval: interval, healed: isOver, measured: malfunction.measured, origin: .rule(details),
       restsOnAnswers: true)
     addBug(on: malfunction.version.flatMap { ServerVersion($0) })
+  }
+}
+
+extension Facts.WrongListing {
+  /// A stale row that lasts as long as its finding.
+  init(_ subject: Facts.Subject, on node: InputText, reportedBy finding: Facts.Finding) {
+    self.init(
+      .stale, subject, on: node, from: finding.start, to: finding.end,
+      isOver: finding.healed == true)
+    self.finding = finding.id
   }
 }

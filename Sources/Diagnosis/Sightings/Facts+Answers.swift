@@ -40,7 +40,10 @@ extension Facts {
     facts.instanceCounts?.merge(registry, names)
     if !registry.answering.isEmpty { facts.shutdown = nil }
     facts.endOutages(of: registry.answering, names)
-    for sighting in answers.sightings(continuing: facts) { facts.apply(sighting) }
+    for row in facts.wrongListings where !row.isOver {
+      if let sighting = answers.sighting(of: row.subject, on: row.node) { facts.apply(sighting) }
+    }
+    facts.continueRemovals(with: answers)
     let differences = AnswerFindings(registry, names: names, facts: facts)
     facts.settleIssues(by: registry, differences: differences.open, names)
     if withFindings { facts.add(differences) }
@@ -102,9 +105,7 @@ extension Facts {
     summary.notes = answers.notes
     registry = summary
     if !answers.members.isEmpty { members = answers.memberRows(names) }
-    inputProblems += answers.doubts.map {
-      InputProblem(InputText($0.source), .doubt($0.reason))
-    }
+    inputProblems += answers.doubts.map { InputProblem(InputText($0.source), .doubt($0.reason)) }
     inputProblems += answers.failures.map { InputProblem(names[$0.source], .error($0.reason)) }
     guard !answers.members.isEmpty else { return }
     inputProblems += names.unmatched.map { InputProblem($0.id, .noMember) }
@@ -118,29 +119,26 @@ extension Facts.Finding {
       nodes.affected.sorted() == lag.nodes.sorted(),
       [nil, Registry.Service(subject)].contains(Registry.Service(lag.subject))
     else { return false }
-    return [nil, subject.ip].contains(lag.subject.ip)
-      && [nil, subject.port].contains(lag.subject.port)
+    return subject.completesAddress(of: lag.subject)
   }
 }
 
 extension InstanceCounts {
   /// Replaces the numbers from the logs with those of the members that answered.
   fileprivate mutating func merge(_ answers: Registry, _ names: MemberNames) {
-    let members = answers.members.filter { $0.answersSince != nil }
+    let members = answers.answering
     let disputes = answers.differences.lasting.filter { $0.split.kind != .attributes }
     let disputed = Dictionary(disputes.map { ($0.instance.service, 1) }, uniquingKeysWith: +)
     let unlogged = answers.services.subtracting(
       services.compactMap { Registry.Service($0.subject) })
-    services += unlogged.map { Service(subject: $0.subject(at: nil)) }
+    services += unlogged.map { Service(subject: $0.subject()) }
     for index in services.indices {
-      guard let service = Registry.Service(services[index].subject),
-        answers.namespaces[service.namespace] != nil
-      else { continue }
+      guard let service = answers.askedService(of: services[index].subject) else { continue }
       for member in members {
         let node = names[member.address]
-        let count = member.lists[service]?.values.count { $0.state.isListed == true }
+        let count = member.list(of: service).values.count { $0.state.isListed == true }
         services[index].listed.removeAll { $0.node == node }
-        services[index].listed.append((node, count ?? 0))
+        services[index].listed.append((node, count))
       }
       let logged = answers.isComplete ? 0 : services[index].disputed
       services[index].disputed = max(logged, disputed[service] ?? 0)
@@ -174,13 +172,10 @@ extension Registry {
       return issue.isLag && differences.open.isEmpty
     }
     guard namespaces[service.namespace] != nil else { return false }
-    let lists = members.map { $0.lists[service] ?? [:] }
-    if issue.kind == .empty {
-      return lists.allSatisfy { $0.values.contains { $0.state == .online } }
-    }
+    if issue.kind == .empty { return members.allSatisfy { $0.hasOnlineInstance(of: service) } }
     guard let address = issue.subject.listedAddress else {
       return issue.isLag && !differences.services.contains(service)
     }
-    return lists.allSatisfy { $0[address]?.state.isListed != true }
+    return members.allSatisfy { $0.lists[service]?[address]?.state.isListed != true }
   }
 }

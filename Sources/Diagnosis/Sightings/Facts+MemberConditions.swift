@@ -1,8 +1,8 @@
-import JSON
-import Primitives
 import Analysis
 import Detectors
 import Input
+import JSON
+import Primitives
 
 extension Facts {
   /// Adds the faults and risks that answers show, unless the logs already do; `name` gives the node name of an address.
@@ -13,28 +13,24 @@ extension Facts {
     var risks: [Finding] = []
     var faults: [(problem: NodeProblem, signs: Analysis.NodeProblem)] = []
     for period in periods {
-      let end = period.began.map { period.ended ?? max($0, span.to ?? 0) }
+      let end = period.began.map { period.ended ?? max($0, span.end) }
       let interval = Interval(from: period.began, to: end)
       switch period.condition {
       case .risk(let risk):
-        guard !hasLoggedSwitch || ![.pushEnabled, .check, .distro].contains(risk.variant) else {
-          continue
-        }
-        risks.append(Finding(risk, during: interval, isOver: period.ended != nil, name: name))
-      case .malfunction(let one):
-        add(one, during: interval, isOver: period.ended != nil, name: name)
+        if hasLoggedSwitch, [.pushEnabled, .check, .distro].contains(risk.variant) { continue }
+        risks.append(Finding(risk, during: interval, isOver: period.isOver, name: name))
+      case .malfunction(let malfunction):
+        add(malfunction, during: interval, isOver: period.isOver, name: name)
       case .fault(var fault):
-        let nodes = fault.members.map(name)
-        fault.problem.isOver = period.ended != nil
+        fault.problem.isOver = period.isOver
         let others =
           fault.observers.isEmpty
           ? members.listed.subtracting(fault.members).sorted() : fault.observers
         let details = NodeProblem.Details(
-          problem: fault.problem, nodes: nodes, others: others.map(name),
+          problem: fault.problem, nodes: fault.members.map(name), others: others.map(name),
           raftPort: MemberPort.raft.number(of: fault.members.first),
           detail: InputText(fault.details.joined(separator: ", ")), isFromAnswers: true,
-          isSingleServer: members.listed.count == 1,
-          durationMs: interval.durationMs)
+          isSingleServer: members.listed.count == 1, durationMs: interval.durationMs)
         var problem = NodeProblem(details)
         problem.id = StableID([period.condition.key, String(interval.start)]).text(prefix: "d-")
         problem.interval = interval
@@ -56,7 +52,11 @@ extension Facts {
       return finding.isOngoing || isOver && finding.interval.upperBound >= made.start
     }
     if let logged { made.id = logged.id } else { setFindings(findings + [made]) }
-    addWrongListings(of: malfunction, made, name: name)
+    for (instance, member) in malfunction.deadInstances {
+      var row = WrongListing(instance.subject, on: name(member), reportedBy: made)
+      row.mechanism = .deadConnection
+      add(row)
+    }
   }
 
   /// Adds the faults that answers show, unless the logs show a problem of the same node: they have more signs.
@@ -74,8 +74,7 @@ extension Facts {
           nodeProblems.contains { $0.kind == problem.kind && $0.accounts(for: problem) }
         case .down:
           nodeProblems.contains {
-            !$0.isFromAnswers && $0.nodes == problem.nodes && !$0.isMinor
-              && $0.accounts(for: problem)
+            $0.isLogged(on: problem.nodes) && !$0.isMinor && $0.accounts(for: problem)
           }
         default: logged.contains { $0.nodes.contains(where: problem.nodes.contains) }
         }
@@ -89,12 +88,13 @@ extension Facts {
 
   /// Reopens the outage of a node whose logs say that it is up, while it still refuses connections.
   private mutating func extendLoggedOutage(by refusal: NodeProblem) {
-    guard !refusal.isOver,
-      let index = nodeProblems.lastIndex(where: {
-        $0.kind == .down && !$0.isFromAnswers && !$0.hasLeft && $0.nodes == refusal.nodes
-          && $0.isOver && $0.end >= refusal.start
-      })
-    else { return }
+    let index = nodeProblems.lastIndex { outage in
+      guard outage.kind == .down, outage.isLogged(on: refusal.nodes), !outage.hasLeft else {
+        return false
+      }
+      return outage.isOver && outage.end >= refusal.start
+    }
+    guard !refusal.isOver, let index else { return }
     let logged = nodeProblems[index]
     nodeProblems[index].isOver = false
     nodeProblems[index].interval.to = max(logged.end, refusal.end)
@@ -158,7 +158,10 @@ extension MemberListAnswer {
 extension Facts.NodeProblem {
   /// True if this problem from the logs is the one that answers show; it cannot have ended while they still do.
   fileprivate func accounts(for other: Self) -> Bool {
-    (!isOver || other.isOver && end >= other.start - Tolerance.recovery)
-      && (!other.isOver || other.end >= start)
+    if other.isOver, other.end < start { return false }
+    guard isOver else { return true }
+    return other.isOver && end >= other.start - Tolerance.recovery
   }
+
+  fileprivate func isLogged(on nodes: [InputText]) -> Bool { !isFromAnswers && self.nodes == nodes }
 }

@@ -16,18 +16,13 @@ extension Facts {
       end(wrongListings[index])
     }
     if sighting.state.isListed == false { endTasks(refutedBy: sighting, at: time) }
-    guard case .answer(let answer) = sighting.source else { return }
-    for index in timelines.indices where timelines[index].subject.instanceOnly == sighting.subject {
-      continueRemoval(inTimeline: index, sighting, answer)
-    }
   }
 
   private mutating func endTasks(refutedBy sighting: Sighting, at time: Int64) {
     for index in unresolvedIssues.indices.reversed() {
       let issue = unresolvedIssues[index]
       guard issue.kind == .stillShown, issue.nodes.contains(sighting.node),
-        issue.since ?? .min <= time,
-        issue.subject.isSame(as: sighting.subject)
+        issue.since ?? .min <= time, issue.subject.isSame(as: sighting.subject)
       else { continue }
       unresolvedIssues[index].nodes.removeAll { $0 == sighting.node }
       if unresolvedIssues[index].nodes.isEmpty { unresolvedIssues.remove(at: index) }
@@ -36,36 +31,49 @@ extension Facts {
 
   /// Carries the end of a row into the chart, the lags and the findings of its instance.
   private mutating func end(_ row: WrongListing) {
+    let state: Timeline.State = row.kind == .stale ? .offline : .shown
     for index in timelines.indices where timelines[index].subject.isSame(as: row.subject) {
-      guard let place = timelines[index].nodes.firstIndex(where: { $0.node == row.node }) else {
-        continue
+      if let place = timelines[index].nodes.firstIndex(where: { $0.node == row.node }) {
+        timelines[index].nodes[place].replaceEnd(from: row.to, with: state)
       }
-      timelines[index].nodes[place].replaceEnd(
-        from: row.to, with: row.kind == .stale ? .offline : .shown)
     }
     for index in operations.borrowed.indices(where: { row.operations.contains($0.id) }) {
-      guard let place = operations[index].effects.firstIndex(where: { $0.node == row.node }) else {
-        continue
+      if let place = operations[index].effects.firstIndex(where: { $0.node == row.node }) {
+        operations[index].effects[place].endLag(after: row.milliseconds)
       }
-      operations[index].effects[place].endLag(after: row.milliseconds)
     }
     guard !wrongListings.contains(where: { !$0.isOver && $0.subject.isSame(as: row.subject) })
     else { return }
-    for index in findings.borrowed.indices(where: {
-      $0.healed == false && ($0.isAboutOperation || $0.id == row.finding)
-        && $0.subject.isSame(as: row.subject)
-    }) {
-      (findings[index].healed, findings[index].interval.to) = (true, row.to)
+    let healed = findings.borrowed.indices { finding in
+      guard finding.healed == false, finding.subject.isSame(as: row.subject) else { return false }
+      return finding.isAboutOperation || finding.id == row.finding
+    }
+    for index in healed {
+      findings[index].healed = true
+      findings[index].interval.to = row.to
     }
   }
 
-  /// Carries the chart and the lag of a removed instance on to the present, where the logs end in another state.
+  /// Carries the charts and the lags of removed instances on to the present, where the logs end in another state.
+  mutating func continueRemovals(with answers: MemberAnswers) {
+    for index in timelines.indices {
+      guard let removal = timelines[index].removalPeriods.last, removal.to == nil,
+        let removedAt = removal.from
+      else { continue }
+      for (place, history) in timelines[index].nodes.enumerated() {
+        guard let sighting = answers.sighting(of: timelines[index].subject, on: history.node) else {
+          continue
+        }
+        continueRemoval(at: removedAt, inTimeline: index, place: place, sighting)
+      }
+    }
+  }
+
   private mutating func continueRemoval(
-    inTimeline index: Int, _ sighting: Sighting, _ answer: Sighting.Answer
+    at removedAt: Int64, inTimeline index: Int, place: Int, _ sighting: Sighting
   ) {
     let isListed = sighting.state.isListed == true
-    guard let removedAt = timelines[index].removedAt, answer.at - removedAt > Tolerance().lag,
-      let place = timelines[index].nodes.firstIndex(where: { $0.node == sighting.node }),
+    guard case .answer(let answer) = sighting.source, answer.at - removedAt > Tolerance().lag,
       let last = timelines[index].nodes[place].periods.last, isListed != (last.state == .shown)
     else { return }
     let subject = timelines[index].subject
@@ -99,10 +107,8 @@ extension Facts {
   ) -> (operation: Int, place: Int)? {
     let earliest = time - Tolerance.sameRequest - Tolerance.sameMoment
     let index = operations.lastIndex { operation in
-      guard operation.isAsked, operation.kind != .online, let began = operation.began else {
-        return false
-      }
-      return began >= earliest && operation.subject.isSame(as: subject)
+      guard operation.isAsked, operation.kind != .online else { return false }
+      return operation.began ?? .min >= earliest && operation.subject.isSame(as: subject)
     }
     guard let index, let place = operations[index].effects.firstIndex(where: { $0.node == node })
     else { return nil }
@@ -116,27 +122,26 @@ extension Facts {
         row.from <= new.to
       else { return false }
       return row.subject.listedService == new.subject.listedService
-        && [nil, new.subject.ip].contains(row.subject.ip)
-        && [nil, new.subject.port].contains(row.subject.port)
+        && new.subject.completesAddress(of: row.subject)
     }
     guard let same else {
       return wrongListings.insert(new, at: wrongListings.partitioningIndex { $0.from > new.from })
     }
-    (wrongListings[same].subject.ip, wrongListings[same].subject.port) = (
-      new.subject.ip, new.subject.port
-    )
+    wrongListings[same].subject.ip = new.subject.ip
+    wrongListings[same].subject.port = new.subject.port
     wrongListings[same].isCertain = true
     guard !new.isOver else { return }
-    (wrongListings[same].to, wrongListings[same].isOver) = (
-      max(new.to, wrongListings[same].to), false
-    )
+    wrongListings[same].to = max(new.to, wrongListings[same].to)
+    wrongListings[same].isOver = false
     wrongListings[same].isCutShort = false
   }
 }
 
-extension Facts.Timeline {
-  /// The time of the removal or offline that still holds; nil if none does.
-  var removedAt: Int64? { removalPeriods.last.flatMap { $0.to == nil ? $0.from : nil } }
+extension Facts.Subject {
+  /// Whether this subject has the IP and the port of `other`, as far as those are logged.
+  func completesAddress(of other: Self) -> Bool {
+    [nil, ip].contains(other.ip) && [nil, port].contains(other.port)
+  }
 }
 
 extension Facts.NodeEffect {
@@ -147,11 +152,16 @@ extension Facts.NodeEffect {
   }
 }
 
+extension [Facts.Timeline.VisibilityPeriod] {
+  /// The periods, with neighbours of the same state and reason joined.
+  package var withoutRepeats: Self { joined { $0.state == $1.state && $0.reason == $1.reason } }
+}
+
 extension Facts.Timeline.NodeHistory {
   fileprivate mutating func replaceEnd(from moment: Int64, with state: Facts.Timeline.State) {
-    periods.removeAll { $0.from ?? .min >= moment }
+    periods.removeAll { $0.interval.lowerBound >= moment }
     if let last = periods.indices.last { periods[last].to = moment }
     periods.append(.init(from: moment, state: state))
-    periods = periods.joined { $0.state == $1.state && $0.reason == $1.reason }
+    periods = periods.withoutRepeats
   }
 }

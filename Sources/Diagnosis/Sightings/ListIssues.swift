@@ -9,13 +9,8 @@ struct ListIssues {
   /// Lists that were taken further apart than this may differ because the instance changed in between, in ms.
   private static let maxSpreadMs = OwnDuration.minutes(1)
 
-  private let reader: InstanceListReader
-  private let lists: SavedLists
-
-  init(_ reader: InstanceListReader, _ lists: SavedLists) {
-    self.reader = reader
-    self.lists = lists
-  }
+  let reader: InstanceListReader
+  let lists: SavedLists
 
   var all: [Facts.UnresolvedIssue] {
     lists.rows.compactMap { difference(in: lists.status.instances[$0.index], $0.sightings) }
@@ -44,11 +39,10 @@ struct ListIssues {
     }
     let asked = sightings.map(\.node)
     let times = sightings.compactMap(\.at)
-    let areTogether = times.allSatisfy { first in
-      times.allSatisfy { $0 - first <= Self.maxSpreadMs }
-    }
+    let spread = Facts.Interval(from: times.min(), to: times.max()).durationMs
     let isCertain =
-      areTogether && [listing, others].allSatisfy { $0.contains(where: asked.contains) }
+      spread <= Self.maxSpreadMs
+      && [listing, others].allSatisfy { $0.contains(where: asked.contains) }
     let isOffline = others.allSatisfy { row.nodes[$0]?.state == .offline }
     return Issue(
       kind: .listsDiffer, isCertain: isCertain, subject: row.subject, nodes: listing,

@@ -12,7 +12,7 @@ struct LoggedStatus {
 
   /// The status of the facts, if they have one, must have a row for every instance.
   init(_ facts: Facts) {
-    status = facts.status ?? ClusterStatus()
+    status = facts.knownStatus
     let writes = facts.operations.filter { $0.kind == .write }
     unidentifiedWrites = Dictionary(
       writes.map { ($0.subject.service, $0.began ?? .min) }, uniquingKeysWith: max)
@@ -99,4 +99,9 @@ struct LoggedStatus {
   private func hasUnidentifiedWrite(to subject: Facts.Subject, after time: Int64) -> Bool {
     [subject.service, nil].contains { unidentifiedWrites[$0, default: .min] > time }
   }
+}
+
+extension Facts {
+  /// Empty if the run was not asked for a status.
+  var knownStatus: ClusterStatus { status ?? ClusterStatus() }
 }

@@ -7,92 +7,76 @@ struct MemberAnswers {
 
   private let registry: Registry
   private let names: MemberNames
-  private let now: Int64
   /// The differences that have lasted, by IP.
   private let differences: [InputText?: [ListDifferences.Difference]]
+  /// The members without an answer, whose unknown states would make every instance need attention.
+  private let silentNodes: [InputText]
+  /// The member that lacks many instances, if there is one.
+  private let incomplete: [String]?
+  private let restartExpiry: Int64?
 
   init(_ registry: Registry, names: MemberNames) {
     self.registry = registry
     self.names = names
-    now = registry.span.end
+    silentNodes = registry.failures.map { names[$0.source] }
+    incomplete = registry.conditions.faults.first { $0.problem.kind == .missingCopy }?.members
+    restartExpiry = registry.restartExpiry
     differences = Dictionary(grouping: registry.differences.lasting) {
       InputText($0.instance.address.ip)
     }
   }
 
-  /// What the answering members say about the instances that the logs leave wrongly listed or removed.
-  func sightings(continuing facts: Facts) -> [Sighting] {
-    guard registry.span.to != nil else { return [] }
-    let wrong = facts.wrongListings.filter { !$0.isOver }.map(\.subject)
-    let removed = facts.timelines.filter { $0.removedAt != nil }.map(\.subject)
-    return (wrong + removed).map(\.instanceOnly).distinct.flatMap { subject in
-      sightings(of: subject) { registry.listing(of: subject, on: $0) }
-    }
+  /// What a node says about the instance or, without a port, about any at its IP; nil if it has not answered.
+  func sighting(of subject: Facts.Subject, on node: InputText) -> Sighting? {
+    guard registry.span.to != nil,
+      let member = registry.members.first(where: { $0.isAnswering && names[$0.address] == node }),
+      let listing = registry.listing(of: subject, on: member)
+    else { return nil }
+    return sighting(of: subject, as: listing, by: member)
   }
 
-  private func sightings(
-    of subject: Facts.Subject, listing: (Registry.Member) -> Registry.Listing?
-  ) -> [Sighting] {
-    guard let service = Registry.Service(subject),
+  private func sighting(
+    of subject: Facts.Subject, as listing: Registry.Listing, by member: Registry.Member
+  ) -> Sighting? {
+    guard let answersSince = member.answersSince, let service = Registry.Service(subject),
       let firstRead = registry.namespaces[service.namespace]
-    else { return [] }
+    else { return nil }
     let own = differences[subject.ip, default: []].filter { difference in
       difference.instance.service == service
         && [nil, difference.instance.address.port].contains(subject.port)
     }
-    return registry.members.compactMap { member in
-      guard let answersSince = member.answersSince, let listing = listing(member) else {
-        return nil
-      }
-      let answer = Sighting.Answer(
-        at: now, since: max(answersSince, firstRead), changedAt: listing.changedAt,
-        doubtfulUntil: registry.provesAbsence(from: member), differences: own,
-        member: member.address)
-      return Sighting(
-        subject: subject, node: names[member.address], state: listing.state, weight: listing.weight,
-        source: .answer(answer))
-    }
+    let surplus = own.first { [.extra, .offline].contains($0.split.kind) }
+    let isAlone = surplus?.split.affected.contains(member.address) == true
+    let answer = Sighting.Answer(
+      at: registry.span.end, since: max(answersSince, firstRead), changedAt: listing.changedAt,
+      doubtfulUntil: registry.provesAbsence(from: member), isDisputed: !own.isEmpty,
+      listedAloneSince: isAlone ? surplus?.began : nil)
+    return Sighting(
+      subject: subject, node: names[member.address], state: listing.state, weight: listing.weight,
+      source: .answer(answer))
   }
 
   /// The status with a row for every instance that the logs or the answers name.
   func status(after logged: LoggedStatus) -> ClusterStatus {
     var status = logged.status
     status.restartedNode = registry.restartedMember.map { names[$0] }
-    status.nodes += registry.members.map { names[$0.address] }.filter {
-      !logged.status.nodes.contains($0)
-    }
+    let asked = registry.members.map { names[$0.address] }
+    status.nodes += asked.filter { !logged.status.nodes.contains($0) }
     status.membersWithoutLogs.removeAll(
       where: registry.members.map { InputText($0.address) }.contains)
     if !registry.answering.isEmpty { status.at = registry.span.to }
     if registry.isComplete { status.damagedLogs.removeAll { $0.application == nil } }
-    let context = RowContext(
-      logged: logged, nodes: status.nodes, silentNodes: registry.failures.map { names[$0.source] },
-      incomplete: registry.conditions.faults.first { $0.problem.kind == .missingCopy }?.members,
-      restartExpiry: registry.restartExpiry)
+    let nodes = status.nodes
     status.instances = rows(besides: logged.status.instances).map { row in
-      guard let service = askedService(of: row.subject) else {
-        return unasked(row, nodes: context.nodes)
+      if let service = registry.askedService(of: row.subject) {
+        return answered(row, of: service, nodes: nodes, after: logged)
       }
-      return answered(row, of: service, context)
+      var unasked = row
+      let namespace = row.subject.listedService.namespace ?? ""
+      unasked.markUnknown(on: nodes) { _ in .notAsked(namespace: namespace) }
+      return unasked
     }
     return status
-  }
-
-  /// What all rows of a status share.
-  private struct RowContext {
-    let logged: LoggedStatus
-    let nodes: [InputText]
-    /// The members without an answer, whose unknown states would make every instance need attention.
-    let silentNodes: [InputText]
-    /// The member that lacks many instances, if there is one.
-    let incomplete: [String]?
-    let restartExpiry: Int64?
-  }
-
-  private func askedService(of subject: Facts.Subject) -> Registry.Service? {
-    guard let service = Registry.Service(subject), registry.namespaces[service.namespace] != nil
-    else { return nil }
-    return service
   }
 
   /// The rows of the logs that are still of use, and an empty one for each further instance.
@@ -100,7 +84,7 @@ struct MemberAnswers {
     var seen: Set<Instance> = []
     // Server logs name a gRPC instance without its port, so a consumer's log may give it a second row.
     var rows = logged.sorted(on: { -$0.consumers.count }, by: <).filter { row in
-      guard let service = askedService(of: row.subject) else { return true }
+      guard let service = registry.askedService(of: row.subject) else { return true }
       guard let address = row.subject.listedAddress else { return isStillOfUse(row, of: service) }
       return seen.insert(Instance(service: service, address: address)).inserted
     }
@@ -124,28 +108,20 @@ struct MemberAnswers {
       && !registry.addresses(of: service).contains { InputText($0.ip) == row.subject.ip }
   }
 
-  private func unasked(_ logged: ClusterStatus.Row, nodes: [InputText]) -> ClusterStatus.Row {
-    var row = logged
-    row.markUnknown(on: nodes) { _ in
-      .notAsked(namespace: logged.subject.listedService.namespace ?? "")
-    }
-    return row
-  }
-
   private func answered(
-    _ logged: ClusterStatus.Row, of service: Registry.Service, _ context: RowContext
+    _ logged: ClusterStatus.Row, of service: Registry.Service, nodes: [InputText],
+    after logs: LoggedStatus
   ) -> ClusterStatus.Row {
     var row = logged
     let instance = row.subject.listedAddress.map { Instance(service: service, address: $0) }
-    let sightings = sightings(of: row.subject) { member in
-      instance.flatMap { member.lists[service]?[$0.address] } ?? .absent
+    let sightings = registry.members.compactMap { member in
+      let listing = instance.flatMap { member.lists[service]?[$0.address] }
+      return sighting(of: row.subject, as: listing ?? .absent, by: member)
     }
-    for sighting in sightings {
-      row.nodes[sighting.node] = context.logged.cell(after: sighting, in: logged)
-    }
+    for sighting in sightings { row.nodes[sighting.node] = logs.cell(after: sighting, in: logged) }
     if let weight = sightings.compactMap(\.weight).min() { row.weight = weight }
-    row.markUnknown(on: context.nodes) { _ in nil }
-    let ageMs = registry.span.to.flatMap(context.logged.ageMs) ?? 0
+    row.markUnknown(on: nodes) { _ in nil }
+    let ageMs = registry.span.to.flatMap(logs.ageMs) ?? 0
     for (name, cell) in row.consumers {
       row.consumers[name]?.provenSince = cell.since.map { $0 + ageMs }
     }
@@ -153,14 +129,18 @@ struct MemberAnswers {
       ![nil, sighting.state.isListed].contains(logged.nodes[sighting.node]?.state.isListed)
     }
     if let difference = instance.flatMap({ registry.differences.open[$0] }) {
-      row.comparison = .init(difference, incomplete: context.incomplete)
+      row.comparison = comparison(difference)
     } else if isNewerThanLogs, row.hasDisagreement, registry.isComplete {
       // The logs of the consumers were read before the change too.
       row.comparison = .changing
     }
     if let instance, row.nodes.values.contains(where: { $0.state == .offline }) {
-      row.secondCopyUntil = secondCopyExpiry(
-        of: instance, orElse: [row.secondCopyUntil, context.restartExpiry])
+      // The lists of publishers decide; without them, the logs or a recent start do.
+      if let copy = registry.secondCopy(of: instance.address, in: service) {
+        row.secondCopyUntil = copy.exists ? copy.expiry : nil
+      } else {
+        row.secondCopyUntil = [row.secondCopyUntil, restartExpiry].compactMap(\.self).max()
+      }
     }
     if registry.isComplete {
       row.mayHaveOtherPorts = false
@@ -169,37 +149,31 @@ struct MemberAnswers {
         && !registry.members.contains { $0.hasOnlineInstance(of: service) }
     }
     row.updateAttention(
-      nodes: context.nodes.filter { !context.silentNodes.contains($0) },
-      hasZeroWeight: row.weight == 0)
+      nodes: nodes.filter { !silentNodes.contains($0) }, hasZeroWeight: row.weight == 0)
     return row
   }
 
-  /// The lists of publishers decide; without them, the logs or a recent start do.
-  private func secondCopyExpiry(of instance: Instance, orElse guesses: [Int64?]) -> Int64? {
-    guard let copy = registry.secondCopy(of: instance.address, in: instance.service) else {
-      return guesses.compactMap(\.self).max()
+  private func comparison(_ difference: ListDifferences.Difference) -> ClusterStatus.Row.Comparison
+  {
+    switch difference.split.kind {
+    case _ where !difference.isLasting: .changing
+    case .missing where difference.split.affected == incomplete: .lacking
+    default: .differs
     }
-    return copy.exists ? copy.expiry : nil
-  }
-}
-
-extension ClusterStatus.Row.Comparison {
-  fileprivate init(_ difference: ListDifferences.Difference, incomplete: [String]?) {
-    self =
-      switch difference.split.kind {
-      case _ where !difference.isLasting: .changing
-      case .missing where difference.split.affected == incomplete: .lacking
-      default: .differs
-      }
   }
 }
 
 extension Registry {
+  /// The service of a subject, if its namespace was read.
+  func askedService(of subject: Facts.Subject) -> Service? {
+    guard let service = Service(subject), namespaces[service.namespace] != nil else { return nil }
+    return service
+  }
+
   /// How a member lists the instance or, without a port, any at its IP; nil if it was not asked.
   func listing(of subject: Facts.Subject, on member: Member) -> Listing? {
-    guard let service = Service(subject), let ip = subject.ip, namespaces[service.namespace] != nil
-    else { return nil }
-    let listed = member.lists[service, default: [:]].first { address, listing in
+    guard let service = askedService(of: subject), let ip = subject.ip else { return nil }
+    let listed = member.list(of: service).first { address, listing in
       guard InputText(address.ip) == ip, listing.state.isListed == true else { return false }
       return [nil, address.port].contains(subject.port)
     }

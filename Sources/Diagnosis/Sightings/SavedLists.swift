@@ -17,7 +17,7 @@ extension Facts {
     for sighting in lists.rows.flatMap(\.sightings) where troubled.contains(sighting.subject.ip) {
       facts.apply(sighting)
     }
-    facts.add(ListIssues(reader, lists).all, besides: unresolvedIssues)
+    facts.add(ListIssues(reader: reader, lists: lists).all, besides: unresolvedIssues)
     let memberLists = facts.addMemberLists(transcripts, reader.naming)
     let complete = Set(reader.lists.filter { !$0.isPartial }.map(\.service))
     let isComplete =
@@ -27,19 +27,15 @@ extension Facts {
       files: transcripts.count, lists: reader.lists.count, writes: reader.writes.count,
       memberLists: memberLists, nodes: reader.nodes.count,
       areComparable: reader.nodes.count > 1 && !lists.rows.isEmpty && isComplete)
-    for transcript in transcripts { facts.coverage.add(transcript) }
+    for transcript in transcripts {
+      // The rest of a file with log lines is already counted as a log.
+      let bytes = Int64(transcript.byteCount - (transcript.remainder?.count ?? 0))
+      if transcript.remainder == nil { facts.coverage.files += 1 }
+      facts.coverage.bytes += bytes
+      facts.coverage.parsed += bytes
+    }
     facts.status = lists.status
     return facts
-  }
-}
-
-extension Facts.ByteTotals {
-  /// The rest of a file with log lines is already counted as a log.
-  fileprivate mutating func add(_ transcript: HTTPTranscript) {
-    let own = Int64(transcript.byteCount - (transcript.remainder?.count ?? 0))
-    if transcript.remainder == nil { files += 1 }
-    bytes += own
-    parsed += own
   }
 }
 
@@ -91,10 +87,8 @@ struct SavedLists {
   private mutating func addRows(for lists: [InstanceList], to logged: [Int]) -> [Int] {
     var rows = logged
     let known = logged.compactMap { status.instances[$0].subject.listedAddress }
-    let portless = Dictionary(grouping: logged.filter { status.instances[$0].subject.port == nil })
-    {
-      status.instances[$0].subject.ip
-    }
+    let withoutPort = logged.filter { status.instances[$0].subject.port == nil }
+    let portless = Dictionary(grouping: withoutPort) { status.instances[$0].subject.ip }
     let added = Set(lists.filter { !predatesLogs($0) }.flatMap(\.entries.keys)).subtracting(known)
     for addresses in added.sorted(by: { ($0.ip, $0.port) < ($1.ip, $1.port) }).grouped(by: \.ip) {
       if addresses.count == 1, let same = portless[InputText(addresses[0].ip)], same.count == 1 {
@@ -104,7 +98,8 @@ struct SavedLists {
       for address in addresses {
         var row = ClusterStatus.Row()
         row.subject = lists[0].service
-        (row.subject.ip, row.subject.port) = (InputText(address.ip), address.port)
+        row.subject.ip = InputText(address.ip)
+        row.subject.port = address.port
         rows.append(status.instances.count)
         status.instances.append(row)
       }
@@ -113,7 +108,8 @@ struct SavedLists {
   }
 
   private func predatesLogs(_ list: InstanceList) -> Bool {
-    list.time?.upperBound ?? .max < facts.span.from ?? .min
+    guard let time = list.time else { return false }
+    return facts.span.begins(after: time.upperBound)
   }
 
   private mutating func apply(_ lists: [InstanceList], toRow index: Int) -> [Sighting] {
@@ -131,11 +127,10 @@ struct SavedLists {
       guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster, version: version)
       else {
         guard row.nodes[list.node]?.state.isListed == nil else { continue }
-        let isOnlyDefault = list.isOnlyOfDefault(on: version) && !list.isPartial
-        row.nodes[list.node] = .init(
-          state: .unknown,
-          reason: .list(
-            isOnlyDefault ? .onlyDefault : .partial, node: list.node, source: list.source))
+        var doubt = ClusterStatus.ListDoubt.partial
+        if list.isOnlyOfDefault(on: version), !list.isPartial { doubt = .onlyDefault }
+        let reason = ClusterStatus.Reason.list(doubt, node: list.node, source: list.source)
+        row.nodes[list.node] = .init(state: .unknown, reason: reason)
         continue
       }
       let sighting = Sighting(

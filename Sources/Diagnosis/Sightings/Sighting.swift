@@ -22,18 +22,10 @@ struct Sighting {
     let changedAt: Int64?
     /// The time until which the member may lack the instance only because its lists are incomplete.
     let doubtfulUntil: Int64?
-    /// The differences about the instance that have lasted.
-    let differences: [ListDifferences.Difference]
-    let member: String
-
+    /// True if the members have differed about the instance for long enough to count.
+    let isDisputed: Bool
     /// Since when this member has listed the instance although others do not.
-    var listedAloneSince: Int64? {
-      guard
-        let difference = differences.first(where: { [.extra, .offline].contains($0.split.kind) }),
-        difference.split.affected.contains(member)
-      else { return nil }
-      return difference.began
-    }
+    let listedAloneSince: Int64?
   }
 
   let subject: Facts.Subject
@@ -57,7 +49,7 @@ struct Sighting {
     switch source {
     case .list: return state == .online
     // A member may list an instance and still call it unhealthy, which shows as a difference.
-    case .answer(let answer): return isListed && answer.differences.isEmpty
+    case .answer(let answer): return isListed && !answer.isDisputed
     }
   }
 }
