@@ -33,11 +33,11 @@ package enum SavedChanges {
 
 extension ChangeTracker {
   /// Restores the entries, skipping invalid lines.
-  package init(_ saved: SavedChanges?) {
+  init(_ saved: SavedChanges?) {
     self.init()
-    for row in saved?.rows ?? [] {
-      guard row.count >= 5, let time = Int64(row[0]),
-        let severity = Severity(rawValue: row[2]),
+    guard let saved else { return }
+    for row in saved.rows {
+      guard row.count >= 5, let time = Int64(row[0]), let severity = Severity(rawValue: row[2]),
         let phase = UInt8(row[3]).flatMap(Phase.init), let calls = Int(row[4])
       else { continue }
       var entry = Entry(
@@ -45,13 +45,13 @@ extension ChangeTracker {
       for index in stride(from: 6, to: row.count, by: 2) {
         entry.members[row[index - 1]] = Severity(rawValue: row[index])
       }
-      replace([], with: entry)
+      store(entry)
     }
     isChanged = false
   }
 
   /// The entries in the format of `SavedChanges.current`.
-  package var encoded: [UInt8] {
+  var encoded: [UInt8] {
     let lines = entries.values.map { entry in
       "\(entry.changedAt) \(entry.id) \(entry.severity.rawValue) \(entry.phase.rawValue) \(entry.callCount)"
         + entry.members.map { " \($0.key) \($0.value.rawValue)" }.sorted().joined()

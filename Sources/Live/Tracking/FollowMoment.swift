@@ -14,15 +14,17 @@ package struct FollowMoment {
   /// How long the run keeps what is over, in ms.
   package let retentionMs: Int64
 
+  /// The moment of a report; `reached` is the log time up to which everything was analysed.
   package init(
-    span: Facts.Interval, reached: Int64?, isLast: Bool, disconnected: [InputText],
-    retentionMs: Int64
+    of facts: Facts, reached: Int64? = nil, isLast: Bool = false, disconnected: [InputText] = [],
+    retentionMs: Int64 = CivilCalendar.day
   ) {
     // Without logs, only the answers of the members tell the time.
-    let isKnown = reached.map { Instant($0) > .distantPast && $0 != .max } == true
-    let reached = (isKnown ? reached : span.to) ?? 0
-    now = isLast ? max(reached, span.to ?? reached) : reached
-    newest = min(now, span.to ?? now)
+    var now = facts.span.end
+    if let reached, Instant(reached) > .distantPast, reached != .max { now = reached }
+    if isLast, let end = facts.span.to { now = max(now, end) }
+    self.now = now
+    newest = min(now, facts.span.upperBound)
     self.isLast = isLast
     self.disconnected = disconnected
     self.retentionMs = retentionMs
@@ -35,4 +37,13 @@ package struct FollowMoment {
 
   /// Whether something that has left the report may only have gone out of sight.
   package var isBlind: Bool { isSilent || !disconnected.isEmpty }
+
+  /// The time against which waits are measured; nil once the run has ended.
+  var clock: Int64? { isLast ? nil : now }
+
+  /// Whether something that was held back until `time` is due.
+  func hasReached(_ time: Int64) -> Bool { isLast || now >= time }
+
+  /// Whether the run no longer has to remember an entry that is over.
+  func hasExpired(_ entry: ChangeTracker.Entry) -> Bool { entry.changedAt < newest - retentionMs }
 }

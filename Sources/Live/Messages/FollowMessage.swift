@@ -1,4 +1,4 @@
-package import Primitives
+import Primitives
 
 /// One message of `follow` for people, which is worded only when an output asks for it.
 package struct FollowMessage {
@@ -46,43 +46,5 @@ package struct FollowMessage {
     self.content = content
     self.at = at
     self.source = source
-  }
-
-  init(_ line: OperationFeed.Line, _ source: Source) {
-    switch line {
-    case .single(let progress, let at): self.init(.operation(progress), at: at, source)
-    case .folded(let all): self.init(.foldedOperations(all), at: all.interval.to ?? 0, source)
-    }
-  }
-}
-
-extension IncidentChange.Kind {
-  /// The nearest change that alert queues can store.
-  package var basic: FindingChange {
-    switch self {
-    case .new: .new
-    case .worse, .cause, .remains: .worsened
-    case .healed: .healed
-    case .takenBack: .takenBack
-    }
-  }
-}
-
-extension IncidentChange {
-  /// An early warning has no advice, because its cause is not known yet.
-  package var hasAdvice: Bool {
-    kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true
-  }
-}
-
-extension FollowMoment {
-  /// The moment of a report; `reached` is the log time up to which everything was analysed.
-  package init(
-    of facts: Facts, reached: Int64? = nil, isLast: Bool = false, disconnected: [InputText] = [],
-    retentionMs: Int64 = CivilCalendar.day
-  ) {
-    self.init(
-      span: facts.span, reached: reached, isLast: isLast, disconnected: disconnected,
-      retentionMs: retentionMs)
   }
 }

@@ -46,8 +46,8 @@ package struct FollowFeed {
 
   /// Whether a message was delivered or `encoded` has changed since the caller last reset this flag.
   package var isChanged: Bool {
-    get { incidents.isChanged }
-    set { incidents.isChanged = newValue }
+    get { incidents.tracker.isChanged }
+    set { incidents.tracker.isChanged = newValue }
   }
 
   // MARK: the past
@@ -59,14 +59,13 @@ package struct FollowFeed {
   ) {
     incidents.adopt(diagnosis, at: moment, lacksOldLogs: lacksOldLogs)
     operations.adopt(diagnosis.facts, at: moment, includingWaiting: true)
-    operations.horizon = horizon ?? operations.horizon
+    if let horizon { operations.horizon = horizon }
   }
 
   /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.
   package mutating func skipPast(_ diagnosis: Diagnosis, at moment: FollowMoment) -> [Severity] {
     operations.adopt(diagnosis.facts, at: moment, includingWaiting: false)
-    let past = incidents.updates(for: diagnosis, at: moment)
-      .filter { $0.entry?.phase == .over }
+    let past = incidents.updates(for: diagnosis, at: moment).filter { $0.entry?.isOver == true }
     guard past.count > Self.maxPastIncidents else { return [] }
     for var update in past {
       update.silence()
@@ -90,18 +89,15 @@ package struct FollowFeed {
     isHistory: (Facts.Finding) -> Bool = { _ in false }, deliver: (FollowMessage) -> Bool
   ) -> Bool {
     guard drain(deliver) else { return true }
-    incidents.forget(known)
+    incidents.tracker.forget(known)
     for (id, severity) in printedEntries where incidents.tracker.entries[id] == nil {
       printedEntries[id] = nil
       formerCounts[severity, default: 0] += 1
     }
     raiseAlarmLevel()
-    let facts = diagnosis.facts
-    let scope = facts.scope
+    let scope = diagnosis.facts.scope
     var announced: [Update] = []
-    for var update in incidents.advance(
-      to: diagnosis, at: moment, dispositions: facts.dispositions)
-    {
+    for var update in incidents.advance(to: diagnosis, at: moment) {
       if let change = update.change, update.replaced.isEmpty,
         isHistory(change.lead) || change.lead.isBeforeRetention(of: scope)
       {
@@ -114,26 +110,23 @@ package struct FollowFeed {
       if update.change == nil { apply(update) } else { announced.append(update) }
     }
     let source = FollowMessage.Source(diagnosis)
-    var lines = operations.lines(for: facts, at: moment).map {
-      Pending(message: FollowMessage($0, source))
-    }
+    var lines = operations.lines(for: diagnosis.facts, at: moment)
     if let counts = routine.takeCounts(at: moment) {
-      lines.append(Pending(message: FollowMessage(.routine(counts), at: moment.newest, source)))
+      lines.append((.routine(counts), moment.newest))
     }
-    queue = (lines + messages(for: announced, source)).sorted(on: \.message.at, by: <)[...]
+    let pending = lines.map { Pending(message: FollowMessage($0.content, at: $0.at, source)) }
+    queue = (pending + messages(for: announced, source)).sorted(on: \.message.at, by: <)[...]
     source.citedIDs = queue.compactMap { $0.updates.first?.change?.lead.evidence.first }
     guard drain(deliver) else { return true }
-    queueAllClear(source, hasTasks: !diagnosis.tasks.isEmpty, at: moment)
-    needsUpdates =
-      operations.hasDeferredLines || clearSince != nil || incidents.mayChange
+    queueAllClear(source, at: moment)
+    needsUpdates = operations.hasDeferredLines || clearSince != nil || incidents.mayChange
     awaitsLines = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
-    return !drain(deliver) || !moment.isBlind && incidents.tracker.awaitsConfirmation
+    guard drain(deliver) else { return true }
+    return !moment.isBlind && incidents.tracker.awaitsConfirmation
   }
 
   /// One message per update, except that a storm of similar ones shares a message.
-  private func messages(for updates: [Update], _ source: FollowMessage.Source)
-    -> [Pending]
-  {
+  private func messages(for updates: [Update], _ source: FollowMessage.Source) -> [Pending] {
     updates.grouped { $0.change.map { "\($0.kind) \($0.severity.rawValue) \($0.lead.kind)" } }
       .flatMap { $0.count > Self.maxSimilar ? [$0] : $0.map { [$0] } }
       .compactMap { alike in
@@ -148,28 +141,28 @@ package struct FollowFeed {
 
   /// Records the severity of the open incidents, and returns whether there are any.
   @discardableResult private mutating func raiseAlarmLevel() -> Bool {
-    guard let open = incidents.tracker.openSeverity, open >= .warning else { return false }
+    guard let open = incidents.tracker.openEntries.map(\.severity).max(), open >= .warning else {
+      return false
+    }
     alarmLevel = max(open, alarmLevel ?? open)
     return true
   }
 
-  private mutating func queueAllClear(
-    _ source: FollowMessage.Source, hasTasks: Bool, at moment: FollowMoment
-  ) {
+  private mutating func queueAllClear(_ source: FollowMessage.Source, at moment: FollowMoment) {
     let facts = source.diagnosis.facts
-    guard !raiseAlarmLevel(), let level = alarmLevel, !hasTasks, !operations.isWaiting,
-      !incidents.hasOpenCause,
-      !moment.isBlind, facts.isFullyRead, facts.starting.isEmpty,
-      facts.shutdown == nil
+    guard !raiseAlarmLevel(), let level = alarmLevel, source.diagnosis.tasks.isEmpty,
+      !operations.isWaiting, !incidents.hasOpenCause, !moment.isBlind, facts.isFullyRead,
+      facts.starting.isEmpty, facts.shutdown == nil
     else {
       clearSince = nil
       return
     }
     let since = clearSince ?? moment.now
     clearSince = since
-    guard moment.isLast || moment.now >= since + Self.allClearDelayMs else { return }
+    guard moment.hasReached(since + Self.allClearDelayMs) else { return }
     queue.append(Pending(message: FollowMessage(.allClear(level), at: moment.newest, source)))
-    (alarmLevel, clearSince) = (nil, nil)
+    alarmLevel = nil
+    clearSince = nil
   }
 
   /// Delivers the queued messages, and returns whether none is left.
@@ -213,14 +206,7 @@ package struct FollowFeed {
 }
 
 extension Facts {
-  /// What was decided about the errors of the same pattern on the same node.
-  fileprivate func dispositions(of error: Finding) -> [Disposition] {
-    errorDecisions.filter {
-      error.isLoggedError && $0.patterns.first == error.variant && error.nodes.affected == [$0.node]
-    }.map(\.disposition)
-  }
-
   fileprivate var isFullyRead: Bool {
-    inputProblems.isEmpty && unreadNodes.isEmpty && (input.hasRecords || registry != nil)
+    inputProblems.isEmpty && unreadNodes.isEmpty && hasLogsOrAnswers
   }
 }

@@ -12,12 +12,20 @@ package enum FindingChange: String, Sendable, CaseIterable {
 
   /// The change that a reader who has heard of neither needs; nil if a new finding was taken back.
   package func followed(by later: FindingChange) -> FindingChange? {
-    self != .new ? later : later == .takenBack ? nil : .new
+    switch (self, later) {
+    case (.new, .takenBack): nil
+    case (.new, _): .new
+    default: later
+    }
   }
 
   /// Whether the message includes advice; the causes of failed calls are complete only when the calls have ended.
   package func hasAdvice(for finding: Facts.Finding) -> Bool {
-    self == .healed ? finding.calls != nil : self != .takenBack
+    switch self {
+    case .new, .worsened: true
+    case .healed: finding.isAboutCalls
+    case .takenBack: false
+    }
   }
 }
 
@@ -28,19 +36,22 @@ extension Facts.Finding {
 
   /// Whether two findings describe the same problem, ignoring subject fields that one of them lacks.
   package func isSame(as other: Facts.Finding) -> Bool {
-    func agree(_ a: InputText?, _ b: InputText?) -> Bool { a == nil || b == nil || a == b }
+    func agree(_ field: (Facts.Subject) -> InputText?) -> Bool {
+      if let own = field(subject), let theirs = field(other.subject) { own == theirs } else { true }
+    }
     guard rule == other.rule else { return false }
-    return interval.from == other.interval.from
-      ? agree(subject.ip, other.subject.ip) && agree(subject.service, other.subject.service)
-        && (nodes.affected.isEmpty || other.nodes.affected.isEmpty
-          || !Set(nodes.affected).isDisjoint(with: other.nodes.affected))
-      : isAboutNodesOnly && other.isAboutNodesOnly && nodes.affected == other.nodes.affected
-        && isNear(other)
+    guard interval.from == other.interval.from else {
+      return isAbout(sameNodesAs: other) && isNear(other)
+    }
+    guard agree(\.ip), agree(\.service) else { return false }
+    if nodes.affected.isEmpty || other.nodes.affected.isEmpty { return true }
+    return nodes.affected.contains(where: other.nodes.affected.contains)
   }
 
-  /// Whether the finding concerns only nodes, not an instance or service.
-  private var isAboutNodesOnly: Bool {
-    subject.ip == nil && subject.service == nil && !nodes.affected.isEmpty
+  /// Whether both findings concern the same nodes, and no instance or service.
+  private func isAbout(sameNodesAs other: Facts.Finding) -> Bool {
+    guard !subject.isNamed, !other.subject.isNamed, !nodes.affected.isEmpty else { return false }
+    return nodes.affected == other.nodes.affected
   }
 
   /// Whether two findings overlap in time or are only seconds apart.
@@ -48,8 +59,7 @@ extension Facts.Finding {
   /// The estimated time of a node's pause shifts as more of its logs arrive.
   func isNear(_ other: Facts.Finding, withinMs maxGapMs: Int64 = Self.nearMs) -> Bool {
     guard let begin = interval.from, let otherBegin = other.interval.from else { return false }
-    return begin <= (other.interval.to ?? otherBegin) + maxGapMs
-      && otherBegin <= (interval.to ?? begin) + maxGapMs
+    return begin <= other.end + maxGapMs && otherBegin <= end + maxGapMs
   }
 
   /// Whether the finding ended before the logs of one of its nodes now begin, so that its absence disproves nothing.
@@ -57,16 +67,22 @@ extension Facts.Finding {
     // Differences are forgotten a day after their end.
     if isFromAnswers { return healed == true }
     let own = scope.writers.filter { nodes.affected.contains($0.name) }
+    if own.map(\.begin).contains(where: precedes) { return true }
     // A report that covers only the last hours still has what is open.
-    let begin = scope.isRolling && healed == false ? nil : scope.span.from
-    let begins = own.map(\.begin) + [begin]
-    return interval.to ?? interval.from ?? .max < begins.compactMap(\.self).max() ?? .min
+    if scope.isRolling, healed == false { return false }
+    return precedes(scope.span.from)
   }
 
   /// Whether the finding is over and so old that it is news only because the run has forgotten its context.
   package func isBeforeRetention(of scope: Facts.Scope) -> Bool {
     guard scope.isRolling, healed != false, let begin = scope.span.from else { return false }
-    return interval.to ?? interval.from ?? .max < begin + Retention.marginMs
+    return precedes(begin + Retention.marginMs)
   }
 
+  /// The end so far or, without one, the start.
+  var lastKnownTime: Int64? { interval.to ?? interval.from }
+
+  private func precedes(_ time: Int64?) -> Bool {
+    if let lastKnownTime, let time { lastKnownTime < time } else { false }
+  }
 }

@@ -6,7 +6,7 @@ import Primitives
 ///
 /// It has no stable id, because it grows, merges with others and gets its cause late.
 package struct LiveIncident: Trackable {
-  package static let merges = true
+  static let merges = true
 
   package let base: Incident
   /// The node problems as findings, in order of start time.
@@ -32,23 +32,23 @@ package struct LiveIncident: Trackable {
     else { return nil }
     let mainID = base.mainProblem?.id
     let main = base.mainFinding.flatMap { $0.severity == worst.severity ? $0 : nil }
-    (self.base, self.causes, members) = (base, causes, known + issues)
+    self.base = base
+    self.causes = causes
+    members = known + issues
     lead = causes.first { $0.id == mainID } ?? main ?? worst
     settlesAt = builder.settlement(of: base)
   }
 
   package var severity: Severity { base.severity }
-  package var memberIDs: [String] { members.borrowed.map { $0.id } }
+  var memberIDs: [String] { members.borrowed.map { $0.id } }
   package var start: Int64 { causes.first?.start ?? lead.latestStart }
 
   /// The end of the causes, or of their effect on instances if that lasted clearly longer.
   package var end: Int64? {
     guard let recovery = base.nodeProblems.interval.to else { return base.interval.to }
-    let others = base.harmfulFindings.filter {
-      $0.healed == true && ($0.calls != nil || $0.isEmptyService)
-    }
-    .compactMap(\.interval.to)
-    let last = (others + base.wrongListings.filter(\.isOver).map(\.to)).max() ?? recovery
+    let others = base.harmfulFindings.filter { $0.isAboutCalls || $0.isEmptyService }
+      .filter { $0.healed == true }.compactMap(\.interval.to)
+    let last = (others + base.wrongListings.filter(\.isOver).map(\.to)).reduce(recovery, max)
     return last - recovery > Tolerance().lag ? last : recovery
   }
 
@@ -59,41 +59,57 @@ package struct LiveIncident: Trackable {
   }
 
   /// The phase at the log time `now`; nil stands for the end of the run.
-  package func phase(at now: Int64?) -> ChangeTracker.Phase {
-    guard base.nodeProblems.allSatisfy(\.isOver), now ?? .max >= settlesAt else { return .ongoing }
+  func phase(at now: Int64?) -> ChangeTracker.Phase {
+    if let now, now < settlesAt { return .ongoing }
+    guard !hasOpenCause else { return .ongoing }
     guard causes.isEmpty else { return base.isOver ? .over : .aftermath }
     // An instance that is back for now may leave again, so flapping ends only after a quiet time.
     let isFlapping = members.contains { $0.matches(.serviceFlapping) && $0.healed == nil }
     let isLasting = lead.healed == false && lead.disposition?.isTask != false
-    return base.isOver && !isLasting && !isFlapping ? .over : .ongoing
+    guard base.isOver, !isLasting, !isFlapping else { return .ongoing }
+    return .over
+  }
+
+  private var hasOpenCause: Bool { base.nodeProblems.contains { !$0.isOver } }
+
+  /// Whether the logs would show that the incident goes on.
+  func isObserved(at moment: FollowMoment) -> Bool {
+    // Errors also stop when a node's logs no longer arrive.
+    let nodes = members.lazy.flatMap(\.nodes.affected)
+    if moment.disconnected.contains(where: nodes.contains) { return false }
+    // A single server or an application may have nothing more to log once its error is over.
+    return !moment.isSilent || lead.isLoggedError || lead.restsOnAnswers
   }
 
   /// Whether to announce the incident now, rather than wait for a cause that may explain it.
-  package func isReady(at now: Int64) -> Bool {
+  func isReady(at now: Int64) -> Bool {
     if lead.isUnresolvedIssue { return now >= start + Self.issueDelayMs }
     guard hasOnlyMinorErrors else { return !isUnfolding(at: now) }
-    return isEarlyWarning
-      || now >= start + Self.causeDelayMs && !members.allSatisfy(\.isUnsettledError)
+    if isEarlyWarning { return true }
+    return now >= start + Self.causeDelayMs && !members.allSatisfy(\.isUnsettledError)
   }
 
   /// Whether the incident may be only the first seconds of a node problem, whose cause the next message could not give.
   func isUnfolding(at now: Int64) -> Bool {
-    // An error that has stopped is not urgent, so it can wait as long as a cause may take to show.
-    let dueAt =
-      lead.isLoggedError && lead.healed == true
-      ? (lead.interval.to ?? start) + Self.causeDelayMs : start + IncidentBuilder.unfoldingMs
-    guard severity >= .warning, now < dueAt, base.findings.callCount == 0,
+    guard severity >= .warning, now < unfoldsUntil, base.findings.callCount == 0,
       !lead.restsOnAnswers
     else { return false }
-    return causes.isEmpty
-      ? lead.dependsOnCluster && !lead.isStandingRisk
-      : severity == .warning || lead.verdict < .proved
+    if causes.isEmpty { return lead.dependsOnCluster && !lead.isStandingRisk }
+    return severity == .warning || lead.verdict < .proved
+  }
+
+  /// An error that has stopped is not urgent, so it can wait as long as a cause may take to show.
+  private var unfoldsUntil: Int64 {
+    guard lead.isLoggedError, lead.healed == true else {
+      return start + IncidentBuilder.unfoldingMs
+    }
+    return (lead.interval.to ?? start) + Self.causeDelayMs
   }
 
   /// Whether time alone may still bring a message or the end.
-  package func mayChange(at now: Int64) -> Bool {
-    if now < settlesAt || base.nodeProblems.contains(where: { !$0.isOver }) { return true }
-    return isUnfolding(at: now) || !lead.isStandingRisk && now < start + 2 * Self.causeDelayMs
+  func mayChange(at now: Int64) -> Bool {
+    guard now >= settlesAt, !hasOpenCause, !isUnfolding(at: now) else { return true }
+    return !lead.isStandingRisk && now < start + 2 * Self.causeDelayMs
   }
 
   private var hasOnlyMinorErrors: Bool { base.kind == .loggedError && severity < .warning }
@@ -103,35 +119,40 @@ package struct LiveIncident: Trackable {
 
   /// Whether it is a notice about an instance that leaves nothing to do, as deployments bring them all the time.
   package var isRoutine: Bool {
-    severity < .warning && base.kind == .other && base.tasks.isEmpty && lead.isAboutInstance
-      && !lead.isHostLoss
+    guard severity < .warning, base.kind == .other, base.tasks.isEmpty else { return false }
+    return lead.isAboutInstance && !lead.isHostLoss
   }
 
   /// Whether several nodes keep logging raft errors, which is the first sign of a cut or a closed port.
   package var isEarlyWarning: Bool {
     guard hasOnlyMinorErrors else { return false }
     let lasting = members.filter { $0.isRaftError && $0.isUnsettledError && $0.healed == false }
-    return Set(lasting.flatMap(\.nodes.affected)).count > 1
-      && base.interval.to ?? start >= start + NacosTiming.electionTimeout
+    guard Set(lasting.flatMap(\.nodes.affected)).count > 1, let end = base.interval.to else {
+      return false
+    }
+    return end >= start + NacosTiming.electionTimeout
   }
 
   /// Whether the incident accounts for a finding that has left the report.
-  package func absorbs(_ former: Facts.Finding) -> Bool {
-    members.borrowed.contains { one in
-      if one.isSame(as: former) { return true }
+  func absorbs(_ former: Facts.Finding) -> Bool {
+    let isContinued = members.borrowed.contains { member in
+      if member.isSame(as: former) { return true }
       guard former.isAboutInstance || former.isUnresolvedIssue else { return false }
-      return one.subject.isSame(as: former.subject) && one.isNear(former)
-    } || former.dependsOnCluster && coincides(with: former)
+      return member.subject.isSame(as: former.subject) && member.isNear(former)
+    }
+    return isContinued || mayHaveCaused(former)
   }
 
-  private func coincides(with symptom: Facts.Finding) -> Bool {
-    let period = Instant(symptom.start)...Instant(max(symptom.start, symptom.interval.to ?? .min))
-    return base.nodeProblems.contains {
-      $0.blockage.window(for: NodeChannel.immediate + symptom.needs)?.overlaps(period) == true
+  private func mayHaveCaused(_ symptom: Facts.Finding) -> Bool {
+    guard symptom.dependsOnCluster else { return false }
+    let period = Instant(symptom.start)...Instant(max(symptom.start, symptom.end))
+    let windows = base.nodeProblems.compactMap {
+      $0.blockage.window(for: NodeChannel.immediate + symptom.needs)
     }
-      || !symptom.isAboutInstance
-        && base.findings.borrowed.contains {
-          $0.isReason && $0.isNear(symptom, withinMs: Trouble.gapMs)
-        }
+    if windows.contains(where: { $0.overlaps(period) }) { return true }
+    guard !symptom.isAboutInstance else { return false }
+    return base.findings.borrowed.contains {
+      $0.isReason && $0.isNear(symptom, withinMs: Trouble.gapMs)
+    }
   }
 }

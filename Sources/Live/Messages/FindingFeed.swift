@@ -5,6 +5,9 @@ import Primitives
 ///
 /// A finding is reported once, again if it worsens, heals or comes back, and retracted if it proves false.
 package struct FindingFeed {
+  private typealias Entry = ChangeTracker.Entry
+  private typealias Pair = (finding: Facts.Finding, before: Entry?)
+
   package struct Message {
     /// The id of the finding's first message, which stays the same if a later line changes the finding's own.
     package var id: String
@@ -42,9 +45,7 @@ package struct FindingFeed {
   }
 
   /// The message ids of the findings that this run has seen and that are not over.
-  package var openIDs: Set<String> {
-    Set(tracker.entries.values.filter { $0.phase != .over && $0.lead != nil }.map(\.id))
-  }
+  package var openIDs: Set<String> { Set(tracker.openEntries.filter { $0.lead != nil }.map(\.id)) }
 
   // MARK: the past
 
@@ -52,12 +53,11 @@ package struct FindingFeed {
   ///
   /// If the previous run `wasComplete`, it has already retracted the findings that it did not save.
   package mutating func adopt(_ facts: Facts, wasComplete: Bool = true) {
-    let (findings, earlier, _) = match(facts)
-    for (finding, saved) in zip(findings, earlier) {
+    for (finding, saved) in match(facts).pairs {
       var entry = entry(finding, after: saved, facts)
       entry.wasPrinted = saved != nil || !wasComplete
       if let saved { entry.adopt(saved) }
-      tracker.replace([], with: entry)
+      tracker.store(entry)
     }
   }
 
@@ -66,8 +66,7 @@ package struct FindingFeed {
     let reported = tracker.reportedSeverities
     for problem in facts.nodeProblems
     where reported[problem.id] == nil && problem.findings.contains(where: { reported[$0] != nil }) {
-      tracker.replace(
-        [], with: entry(problem.asFinding(among: facts.findings), after: nil, facts))
+      tracker.store(entry(problem.asFinding(among: facts.findings), after: nil, facts))
     }
   }
 
@@ -79,10 +78,9 @@ package struct FindingFeed {
 
   /// Marks the findings that are already over as reported, if there are many.
   package mutating func skipPast(_ facts: Facts) {
-    let (findings, earlier, _) = match(facts)
-    let past = zip(findings, earlier).filter { $1 == nil && $0.healed != false }
+    let past = match(facts).pairs.filter { $1 == nil && $0.healed != false }
     guard past.count > Self.maxPastFindings else { return }
-    for (finding, _) in past { tracker.replace([], with: entry(finding, after: nil, facts)) }
+    for (finding, _) in past { tracker.store(entry(finding, after: nil, facts)) }
   }
 
   // MARK: messages
@@ -95,33 +93,27 @@ package struct FindingFeed {
     isHistory: (Facts.Finding) -> Bool = { _ in false }, deliver: (Message) -> Bool
   ) -> Bool {
     tracker.forget(known)
-    let (findings, earlier, missing) = match(facts)
+    let (pairs, missing) = match(facts)
     let scope = facts.scope
-    let changes = zip(findings, earlier).map { change($0, after: $1, isLast: moment.isLast) }
+    let changes = pairs.map { change($0, after: $1, isLast: moment.isLast) }
     // Read all evidence in one call: a compressed file must be decompressed from its start.
-    let lines = facts.evidence.read(
-      zip(findings, changes).filter { $1 != nil }.flatMap(\.0.evidence))
-    let cited = Dictionary(firstOf: lines.map { ($0.id, $0) })
-    for ((finding, before), change) in zip(zip(findings, earlier), changes) {
+    let ids = zip(pairs, changes).filter { $1 != nil }.flatMap(\.0.finding.evidence)
+    let cited = Dictionary(firstOf: facts.evidence.read(ids).map { ($0.id, $0) })
+    for ((finding, before), change) in zip(pairs, changes) {
       guard let change else {
-        if var entry = before,
-          entry.isMissing || entry.lead?.id != finding.id || entry.lead?.healed != finding.healed
-        {
-          (entry.lead, entry.isMissing) = (finding.brief, false)
-          entry.members = [finding.id: entry.severity]
-          tracker.replace([], with: entry)
-        }
+        if let before { refresh(before, with: finding) }
         continue
       }
       // Later lines will show whether the error persists and what caused it.
       if change == .new, !moment.isLast, finding.isUnsettledError { continue }
       let entry = entry(finding, after: before, facts)
-      if change != .new || !isHistory(finding) && !finding.isBeforeRetention(of: scope) {
+      let isPast = change == .new && (isHistory(finding) || finding.isBeforeRetention(of: scope))
+      if !isPast {
         let evidence = finding.evidence.compactMap { cited[$0] }
         guard deliver(Message(id: entry.id, finding: finding, change: change, evidence: evidence))
         else { return true }
       }
-      tracker.replace([], with: entry)
+      tracker.store(entry)
     }
     // The findings of a node that has never been connected are still to come.
     let absent = missing.filter { $0.lead != nil || moment.disconnected.isEmpty }
@@ -137,54 +129,65 @@ package struct FindingFeed {
       && absent.contains { tracker.entries[$0.id]?.isMissing == true }
   }
 
-  private func entry(
-    _ finding: Facts.Finding, after before: ChangeTracker.Entry?, _ facts: Facts
-  )
-    -> ChangeTracker.Entry
-  {
-    ChangeTracker.Entry(
-      id: before?.id ?? tracker.unusedID(like: finding.id), severity: finding.severity,
+  /// Keeps the entry of an unchanged finding recognisable in the next report.
+  private mutating func refresh(_ former: Entry, with finding: Facts.Finding) {
+    let isCurrent = (former.lead?.id, former.lead?.healed) == (finding.id, finding.healed)
+    guard former.isMissing || !isCurrent else { return }
+    var entry = former
+    entry.lead = finding.brief
+    entry.isMissing = false
+    entry.members = [finding.id: entry.severity]
+    tracker.store(entry)
+  }
+
+  private func entry(_ finding: Facts.Finding, after before: Entry?, _ facts: Facts) -> Entry {
+    Entry(
+      id: tracker.id(continuing: before, orLike: finding.id), severity: finding.severity,
       phase: finding.healed == true ? .over : .ongoing, members: [finding.id: finding.severity],
       changedAt: facts.span.to ?? finding.start, lead: finding.brief)
   }
 
-  private func change(_ finding: Facts.Finding, after before: ChangeTracker.Entry?, isLast: Bool)
+  private func change(_ finding: Facts.Finding, after before: Entry?, isLast: Bool)
     -> FindingChange?
   {
     guard let before else { return .new }
     if finding.severity > before.severity { return .worsened }
-    let wasOver = before.phase == .over
     // Failed calls are not reported one by one, but their last message has the final count.
-    if let former = before.lead?.calls, let calls = finding.calls, isLast || wasOver,
-      (calls.count, calls.instance ?? "", calls.causes) != (
-        former.count, former.instance ?? "", former.causes
-      )
-    {
-      return finding.healed == true ? .healed : .worsened
-    }
-    guard wasOver else { return finding.healed == true ? .healed : nil }
-    let isBack = finding.healed == false && finding.interval.to ?? .min > before.changedAt
-    return isBack ? .worsened : nil
+    let hasNewCalls = (isLast || before.isOver) && finding.hasOtherCalls(than: before.lead)
+    if finding.healed == true { return hasNewCalls || !before.isOver ? .healed : nil }
+    if hasNewCalls { return .worsened }
+    guard before.isOver, finding.healed == false, let end = finding.interval.to,
+      end > before.changedAt
+    else { return nil }
+    return .worsened
   }
 
   /// The node problems and findings to report individually, oldest first, with the entries that they continue.
   ///
   /// A consequence of a node problem is included only if it was already reported, outlasts the problem, or is about
   /// failed calls.
-  private func match(_ facts: Facts) -> (
-    findings: [Facts.Finding], earlier: [ChangeTracker.Entry?], missing: [ChangeTracker.Entry]
-  ) {
+  private func match(_ facts: Facts) -> (pairs: [Pair], missing: [Entry]) {
     let over = Set(facts.nodeProblems.filter(\.isOver).flatMap(\.findings))
-    let (caused, reported) = (facts.consequenceIDs, tracker.reportedSeverities)
-    let all =
-      facts.nodeProblems.map { $0.asFinding(among: facts.findings) }
-      + facts.findings.reversed().filter { finding in
-        !caused.contains(finding.id) || reported[finding.id] != nil || finding.calls != nil
-          || over.contains(finding.id) && finding.isAboutInstance && finding.healed == false
+    let caused = facts.consequenceIDs
+    let reported = tracker.reportedSeverities
+    let single = facts.findings.reversed().filter { finding in
+      guard caused.contains(finding.id), reported[finding.id] == nil, !finding.isAboutCalls else {
+        return true
       }
-    let findings = all.sorted(on: { $0.interval.from ?? .min }, by: <)
+      return over.contains(finding.id) && finding.isAboutInstance && finding.healed == false
+    }
+    let findings = (facts.nodeProblems.map { $0.asFinding(among: facts.findings) } + single)
+      .sorted(on: \.interval.lowerBound, by: <)
     let (earlier, missing) = tracker.match(
       findings.map { Item(finding: $0, canBeRenamed: !reportsEveryID) })
-    return (findings, earlier.map(\.first), missing)
+    return (zip(findings, earlier).map { ($0, $1.first) }, missing)
+  }
+}
+
+extension Facts.Finding {
+  fileprivate func hasOtherCalls(than earlier: Self?) -> Bool {
+    guard let calls, let former = earlier?.calls else { return false }
+    guard calls.count == former.count, calls.causes == former.causes else { return true }
+    return calls.instance ?? "" != former.instance ?? ""
   }
 }

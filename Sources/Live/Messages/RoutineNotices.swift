@@ -22,22 +22,19 @@ package struct RoutineNotices {
   mutating func count(_ change: IncidentChange) -> Bool {
     guard change.kind == .new, change.incident?.isRoutine == true else { return false }
     let lead = change.lead
-    if lead.verdict > .possible, !lead.matches(.staleRead),
-      lastPrinted[lead.rule].map({ change.at - $0 >= Self.windowMs }) ?? true
-    {
+    let isTooSoon = lastPrinted[lead.rule].map { change.at - $0 < Self.windowMs } == true
+    if lead.verdict > .possible, !lead.matches(.staleRead), !isTooSoon {
       lastPrinted[lead.rule] = change.at
       return false
     }
-    counts = counts ?? Counts(since: change.at)
+    if counts == nil { counts = Counts(since: change.at) }
     counts?.byRule[lead.rule, default: 0] += 1
     return true
   }
 
   /// Returns and resets the counts if their line is due.
   mutating func takeCounts(at moment: FollowMoment) -> Counts? {
-    guard let due = counts, moment.isLast || moment.now >= due.since + Self.windowMs else {
-      return nil
-    }
+    guard let due = counts, moment.hasReached(due.since + Self.windowMs) else { return nil }
     counts = nil
     return due
   }

@@ -1,5 +1,5 @@
-import Detectors
 import Analysis
+import Detectors
 import Primitives
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
@@ -12,10 +12,10 @@ package struct OperationFeed {
     package var failed = 0
   }
 
-  enum Line {
-    case single(OperationProgress, at: Int64)
-    case folded(Folded)
-  }
+  typealias Line = (content: FollowMessage.Content, at: Int64)
+
+  /// An operation whose line is due, with its entry if it has had one before.
+  private typealias Change = (progress: OperationProgress, before: ChangeTracker.Entry?)
 
   private var tracker = ChangeTracker(nil)
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
@@ -45,49 +45,44 @@ package struct OperationFeed {
   mutating func lines(for facts: Facts, at moment: FollowMoment) -> [Line] {
     var lines: [Line] = []
     let due = changes(in: facts, at: moment).map { progress, before in
-      let isFirst = before == nil
-      let applied = progress.operation.effects.compactMap(\.interval?.from).max()
-      let isComplete = progress.states.allSatisfy { $0 == .applied }
-      let at = isFirst ? progress.operation.began : isComplete ? applied : nil
-      if isFirst { count += 1 }
-      return (progress: progress, at: at ?? moment.newest, before: before)
+      (progress, before, at: progress.changedAt(isFirst: before == nil) ?? moment.newest)
     }
-    for (progress, at, before) in due.sorted(on: \.at, by: <) {
+    for (progress, before, at) in due.sorted(on: \.at, by: <) {
+      if before == nil { count += 1 }
       record(progress, after: before)
       lines += flush(at: at)
-      let hasTrouble =
-        before != nil || progress.isWaiting || progress.hasFailed
-        || progress.states.contains(.missed)
+      let hasTrouble = before != nil || progress.isWaiting || progress.hasGoneWrong
       let recent = recentLines[hasTrouble, default: []].filter { abs(at - $0) < Self.windowMs }
       if recent.count < Self.maxLinesPerWindow {
         recentLines[hasTrouble] = recent + [at]
-        lines.append(.single(progress, at: at))
+        lines.append((.operation(progress), at))
       } else {
         fold(progress, at: at)
       }
     }
-    lines += flush(at: moment.isLast ? .max : moment.now)
-    hasDeferredLines = hasDeferredLines || folded != nil
+    lines += flush(at: moment.clock ?? .max)
+    if folded != nil { hasDeferredLines = true }
     // The backlog of a disconnected node may have operations of any age.
     if moment.disconnected.isEmpty { horizon = max(horizon, moment.newest - OperationStore.window) }
     let listed = Set(facts.operations.map(\.id))
     tracker.remove { [horizon] entry in
-      entry.changedAt + OperationProgress.maxShiftMs < horizon
-        && (entry.phase != .ongoing
-          || facts.recentSince != nil && listed.isDisjoint(with: entry.members.keys))
+      guard entry.changedAt + OperationProgress.maxShiftMs < horizon else { return false }
+      guard entry.phase == .ongoing else { return true }
+      return facts.recentSince != nil && listed.isDisjoint(with: entry.members.keys)
     }
     return lines
   }
 
-  private mutating func changes(in facts: Facts, at moment: FollowMoment) -> [(
-    progress: OperationProgress, before: ChangeTracker.Entry?
-  )] {
+  private mutating func changes(in facts: Facts, at moment: FollowMoment) -> [Change] {
     let printed = tracker.reportedSeverities
-    let all = facts.operations.filter { $0.began ?? .min >= horizon || printed[$0.id] != nil }
-      .compactMap {
-        $0.began == nil ? nil : OperationProgress($0, now: moment.isLast ? nil : moment.now)
+    let all: [OperationProgress] = facts.operations.compactMap { operation in
+      guard let began = operation.began, began >= horizon || printed[operation.id] != nil else {
+        return nil
       }
-    (hasDeferredLines, isWaiting) = (false, false)
+      return OperationProgress(operation, now: moment.clock)
+    }
+    hasDeferredLines = false
+    isWaiting = false
     return zip(all, tracker.match(all).earlier.map(\.first)).compactMap { progress, before in
       if progress.isWaiting, progress.began + OperationStore.window > moment.now {
         isWaiting = true
@@ -101,9 +96,9 @@ package struct OperationFeed {
         isWaiting = true
         return nil
       }
-      let hasChanged =
-        before.phase != progress.phase && (before.phase != .over || progress.isWaiting)
-      return hasChanged ? (progress, before) : nil
+      // One that is over comes back only if a node is waiting again.
+      guard before.phase != progress.phase, !before.isOver || progress.isWaiting else { return nil }
+      return (progress, before)
     }
   }
 
@@ -111,11 +106,11 @@ package struct OperationFeed {
     let operation = progress.operation
     let lead = Facts.Finding.marker(
       subject: operation.subject, interval: Facts.Interval(from: progress.began))
-    tracker.replace(
-      [],
-      with: ChangeTracker.Entry(
-        id: before?.id ?? tracker.unusedID(like: operation.id), phase: progress.phase,
-        members: [operation.id: .info], changedAt: progress.began, lead: lead))
+    let id = tracker.id(continuing: before, orLike: operation.id)
+    tracker.store(
+      .init(
+        id: id, phase: progress.phase, members: [operation.id: .info], changedAt: progress.began,
+        lead: lead))
   }
 
   private mutating func fold(_ progress: OperationProgress, at time: Int64) {
@@ -123,35 +118,42 @@ package struct OperationFeed {
     counts.interval.to = time
     counts.count += 1
     if progress.isWaiting { counts.waiting += 1 }
-    if progress.hasFailed || progress.states.contains(.missed) { counts.failed += 1 }
+    if progress.hasGoneWrong { counts.failed += 1 }
     folded = counts
   }
 
   private mutating func flush(at time: Int64) -> [Line] {
-    guard let counts = folded, time >= (counts.interval.from ?? 0) + Self.windowMs else {
-      return []
-    }
+    guard let counts = folded, time >= counts.interval.start + Self.windowMs else { return [] }
     folded = nil
-    return [.folded(counts)]
+    return [(.foldedOperations(counts), counts.interval.end)]
   }
 }
 
 extension OperationProgress: Trackable {
-  package static let merges = false
+  static let merges = false
   /// How far the time of an operation may shift when later lines identify it better, in ms.
   fileprivate static let maxShiftMs = Tolerance.sameRequest
 
-  package var memberIDs: [String] { [operation.id] }
-  fileprivate var began: Int64 { operation.began ?? 0 }
+  var memberIDs: [String] { [operation.id] }
+  fileprivate var hasGoneWrong: Bool { hasFailed || states.contains(.missed) }
+
+  /// The time of its first line or, for a later one, at which the last node applied it; nil if a node has not.
+  fileprivate func changedAt(isFirst: Bool) -> Int64? {
+    if isFirst { return operation.began }
+    guard states.allSatisfy({ $0 == .applied }) else { return nil }
+    return operation.effects.compactMap(\.interval?.from).max()
+  }
 
   /// An operation for which no node waits any more, but which none has applied, is not over.
   fileprivate var phase: ChangeTracker.Phase {
-    isWaiting ? .ongoing : states.contains(.applied) ? .over : .aftermath
+    if isWaiting { return .ongoing }
+    return states.contains(.applied) ? .over : .aftermath
   }
 
-  package func absorbs(_ former: Facts.Finding) -> Bool {
-    abs(former.start - began) <= Self.maxShiftMs
-      && former.subject.service == operation.subject.service
-      && (former.subject.ip == nil || former.subject.ip == operation.subject.ip)
+  func absorbs(_ former: Facts.Finding) -> Bool {
+    guard abs(former.start - began) <= Self.maxShiftMs,
+      former.subject.service == operation.subject.service
+    else { return false }
+    return former.subject.ip == nil || former.subject.ip == operation.subject.ip
   }
 }

@@ -38,18 +38,15 @@ package struct FinishedResults: Sendable {
     let before = diagnosis.facts
     let previous = batches.last?.period.upperBound ?? begin.milliseconds
     var batch = Batch(period: min(previous, horizon)..<horizon)
-    let remaining = Set(
-      after.findings.map(\.id) + after.nodeProblems.map(\.id) + after.operations.map(\.id))
     // Nothing would ever end a task that is kept here.
-    let tasks = Set(diagnosis.tasks.map(\.id))
+    let unfinished = Set(diagnosis.tasks.map(\.id)).union(
+      after.findings.map(\.id) + after.nodeProblems.map(\.id) + after.operations.map(\.id))
     func isFinished(_ id: String, at end: Int64?) -> Bool {
-      end ?? .min < horizon && !remaining.contains(id) && !tasks.contains(id)
+      end ?? .min < horizon && !unfinished.contains(id)
     }
-    batch.findings = before.findings.filter {
-      isFinished($0.id, at: $0.interval.to ?? $0.interval.from)
-    }
+    batch.findings = before.findings.filter { isFinished($0.id, at: $0.lastKnownTime) }
     batch.operations = before.operations.filter { isFinished($0.id, at: $0.began) }
-    batch.wrongListings = before.wrongListings.filter { $0.isOver && $0.to < horizon }
+    batch.wrongListings = before.wrongListings.filter { $0.ended(before: horizon) }
     let findingIDs = Set(batch.findings.map(\.id))
     for problem in before.nodeProblems {
       if problem.isOver, isFinished(problem.id, at: problem.end) {
@@ -87,10 +84,8 @@ package struct FinishedResults: Sendable {
     var facts = recent
     facts.recentSince = nil
     facts.setFindings(Self.joined(batches.flatMap(\.findings), recent.findings, by: \.id))
-    facts.nodeProblems = Self.joined(
-      batches.flatMap(\.nodeProblems), recent.nodeProblems, by: \.id
-    )
-    .map { problem in
+    let problems = Self.joined(batches.flatMap(\.nodeProblems), recent.nodeProblems, by: \.id)
+    facts.nodeProblems = problems.map { problem in
       var complete = problem
       let earlier = batches.flatMap { $0.consequences[problem.id] ?? [] }
       complete.findings = (earlier + problem.findings).distinct
@@ -98,10 +93,8 @@ package struct FinishedResults: Sendable {
     }.sorted(on: \.start, by: <)
     facts.operations = Self.joined(batches.flatMap(\.operations), recent.operations, by: \.id)
       .sorted(on: { ($0.began ?? 0, $0.id) }, by: <)
-    facts.wrongListings =
-      (batches.flatMap(\.wrongListings)
-      + recent.wrongListings.filter { $0.to >= horizon || !$0.isOver })
-      .sorted(on: \.from, by: <)
+    let unfinished = recent.wrongListings.filter { !$0.ended(before: horizon) }
+    facts.wrongListings = (batches.flatMap(\.wrongListings) + unfinished).sorted(on: \.from, by: <)
     facts.timelines = timelines(continuedBy: recent.timelines, from: horizon)
     for batch in batches { facts.uncited.merge(batch.uncited, uniquingKeysWith: +) }
     for (index, node) in recent.nodes.enumerated() {
@@ -159,6 +152,10 @@ package struct FinishedResults: Sendable {
   }
 }
 
+extension Facts.WrongListing {
+  fileprivate func ended(before time: Int64) -> Bool { isOver && to < time }
+}
+
 extension Facts.Timeline {
   /// The timeline with what an earlier one of the same instance shows before `time`.
   fileprivate func continuing(_ earlier: Self, from time: Int64) -> Self {
@@ -186,11 +183,11 @@ extension Facts.Timeline {
 
 extension [Facts.Timeline.VisibilityPeriod] {
   fileprivate func continuing(_ earlier: Self, from time: Int64) -> Self {
-    var (before, after) = (
-      earlier.filter { $0.from ?? .min < time }, filter { $0.to ?? .max > time }
-    )
+    var before = earlier.filter { $0.interval.lowerBound < time }
+    var after = filter { $0.interval.upperBound > time }
     guard !before.isEmpty, !after.isEmpty else { return self }
-    (before[before.count - 1].to, after[0].from) = (time, time)
-    return (before + after).joined { $0.state == $1.state && $0.reason == $1.reason }
+    before[before.count - 1].to = time
+    after[0].from = time
+    return (before + after).withoutRepeats
   }
 }

@@ -16,6 +16,7 @@ package struct OperationProgress {
   package var operation: Facts.Operation
   /// The state of each of the operation's effects.
   package let states: [NodeState]
+  let began: Int64
   /// Whether the operation is so recent that even a healthy node may lack it.
   let isRecent: Bool
 
@@ -26,23 +27,23 @@ package struct OperationProgress {
   package init?(_ operation: Facts.Operation, now: Int64?) {
     let isListed = [.offline, .online, .delete, .deregister].contains(operation.kind)
     guard isListed || operation.isOffline || operation.setsZeroWeight else { return nil }
-    let isRecent = now.map { $0 < (operation.began ?? 0) + Self.settlingMs } ?? false
-    let isExpected = isRecent && operation.status ?? 200 < 400
     self.operation = operation
-    self.isRecent = isRecent
+    began = operation.began ?? 0
+    isRecent = now ?? .max < began + Self.settlingMs
+    let isExpected = isRecent && !operation.isRejected
     states = operation.effects.map { effect in
       if effect.lag?.isOver == false { return .waiting }
       switch effect.state {
       case .applied: return .applied
-      case .unchanged:
-        // A request that found no instance has changed nothing.
-        return effect.reason == .already ? .applied : .unknown
-      case .notApplied: return isExpected ? .waiting : .missed
-      case .notEvaluable: return isExpected ? .waiting : .unknown
+      // A request that found no instance has changed nothing.
+      case .unchanged: return effect.reason == .already ? .applied : .unknown
+      case .notApplied where isExpected, .notEvaluable where isExpected: return .waiting
+      case .notApplied: return .missed
+      case .notEvaluable: return .unknown
       }
     }
   }
 
   package var isWaiting: Bool { states.contains(.waiting) }
-  package var hasFailed: Bool { operation.status ?? 200 >= 400 }
+  package var hasFailed: Bool { operation.isRejected }
 }

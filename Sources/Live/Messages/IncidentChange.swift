@@ -11,6 +11,16 @@ package struct IncidentChange {
     case remains
     case healed
     case takenBack
+
+    /// The nearest change that alert queues can store.
+    package var basic: FindingChange {
+      switch self {
+      case .new: .new
+      case .worse, .cause, .remains: .worsened
+      case .healed: .healed
+      case .takenBack: .takenBack
+      }
+    }
   }
 
   package var kind: Kind
@@ -33,22 +43,31 @@ package struct IncidentChange {
     self.at = at
     began = lead.start
   }
-}
 
-extension IncidentChange {
   /// The message for an entry that has left the report; nil if it needs none.
-  package init?(
-    disproved entry: ChangeTracker.Entry, dispositions: (Facts.Finding) -> [Disposition],
-    at moment: FollowMoment
-  ) {
+  init?(disproved entry: ChangeTracker.Entry, by facts: Facts, at moment: FollowMoment) {
     guard let lead = entry.lead, entry.wasPrinted else { return nil }
-    let dispositions = dispositions(lead)
     self.init(.takenBack, lead, entry.severity, at: moment.newest)
     // A check fails only while its instance is registered, and an error that is explained was still logged.
-    if lead.isUnresolvedIssue || lead.matches(.healthCheckFailing)
-      || dispositions.contains(where: { $0 == .resolved || $0 == .explained })
-    {
-      (kind, healedAt) = (.healed, moment.newest)
+    if lead.isUnresolvedIssue || lead.matches(.healthCheckFailing) || facts.accounts(for: lead) {
+      kind = .healed
+      healedAt = moment.newest
+    }
+  }
+
+  /// An early warning has no advice, because its cause is not known yet.
+  package var hasAdvice: Bool {
+    kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true
+  }
+}
+
+extension Facts {
+  /// Whether the errors of the same pattern on the same node are resolved or explained.
+  fileprivate func accounts(for error: Finding) -> Bool {
+    guard error.isLoggedError else { return false }
+    return errorDecisions.contains { decision in
+      guard [.resolved, .explained].contains(decision.disposition) else { return false }
+      return decision.patterns.first == error.variant && error.nodes.affected == [decision.node]
     }
   }
 }
