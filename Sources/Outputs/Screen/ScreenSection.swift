@@ -2,6 +2,7 @@ import Primitives
 
 /// A list on a screen, which shrinks to the height it is given and scrolls.
 struct ScreenSection {
+  let list: StatusScreen.List
   var heading: String
   /// The number of entries.
   var count = 0
@@ -15,26 +16,27 @@ struct ScreenSection {
   var baseHeight = 4
   /// True if the heading is a title, which leaves room to say which entries are on the screen.
   var hasTitle = false
+  /// The lines that `share` has given to the section.
+  var height = 0
 
   /// The width of the margin that marks the selected entry.
   static let marginWidth = 2
 
   /// Shares `height` lines among the sections, and says whether there is room for a blank line before each.
   ///
-  /// The sections grow in turns, so a long one cannot displace the others. Spare lines go to the sections
-  /// at `favoured` first, in that order.
-  static func heights(of sections: [ScreenSection], in height: Int, favoured: [Int]) -> (
-    each: [Int], hasGaps: Bool
-  ) {
+  /// The sections grow in turns, so a long one cannot displace the others. Spare lines go to the `favoured` lists
+  /// first, in that order.
+  static func share(
+    _ height: Int, among sections: inout [ScreenSection], favoured: [StatusScreen.List]
+  ) -> Bool {
     var free = height
-    var heights = sections.map { _ in 0 }
     func grow(to goals: [Int]) {
       for level in 0..<max(0, height) {
-        for index in sections.indices where heights[index] == level && level < goals[index] {
+        for index in sections.indices where sections[index].height == level {
           // A heading alone would look like an empty list.
           let step = level == 0 ? min(2, goals[index]) : 1
-          guard step <= free else { continue }
-          heights[index] += step
+          guard level < goals[index], step <= free else { continue }
+          sections[index].height += step
           free -= step
         }
       }
@@ -43,31 +45,35 @@ struct ScreenSection {
       $0.count > height ? height : 1 + (0..<$0.count).flatMap($0.entry).count + $0.notes.count
     }
     grow(to: zip(full, sections).map { min($0, $1.baseHeight) })
-    for index in favoured where sections[index].count >= heights[index] {
-      grow(to: full.indices.map { $0 == index ? full[$0] : 0 })
+    for list in favoured where sections.contains(where: { $0.list == list && $0.scrolls }) {
+      grow(to: zip(full, sections).map { $1.list == list ? $0 : 0 })
     }
     let hasGaps = free >= sections.count
     if hasGaps { free -= sections.count }
     grow(to: full)
-    return (heights, hasGaps)
+    return hasGaps
   }
 
+  private var scrolls: Bool { count >= height }
+
   /// The entries that fit: the page that holds `focus`.
-  func page(height: Int) -> Range<Int> {
-    guard count >= height else { return 0..<count }
+  var page: Range<Int> {
+    guard scrolls else { return 0..<count }
     let size = min(count, max(1, height - (hasTitle ? 1 : 2)))
     let first = min(focus / size * size, count - size)
     return first..<first + size
   }
 
   /// At most `height` lines; `position` words the entries that are shown, if others are not.
-  func lines(height: Int, isSelected: Bool, position: (Range<Int>) -> String) -> [String] {
-    let shown = page(height: height)
-    let range = shown.count < count ? ["  " + position(shown)] : []
-    let last = hasTitle ? [] : range
-    var spare = max(0, height - 1 - shown.count - last.count)
-    var lines = [hasTitle ? heading + range.joined() : heading]
-    for index in shown {
+  func lines(isSelected: Bool, position: (Range<Int>) -> String) -> [String] {
+    var lines = [heading]
+    var last: [String] = []
+    if page.count < count {
+      let range = "  " + position(page)
+      if hasTitle { lines[0] += range } else { last = [range] }
+    }
+    var spare = max(0, height - 1 - page.count - last.count)
+    for index in page {
       let all = entry(index)
       var kept = all.prefix(1 + spare).map { "  " + $0 }
       spare -= kept.count - 1
@@ -84,7 +90,8 @@ extension TextColumns {
   static func clipped(_ line: String, to limit: Int) -> String {
     guard width(line) > limit else { return line }
     var result = String.UnicodeScalarView()
-    var (cells, isColour) = (0, false)
+    var cells = 0
+    var isColour = false
     for scalar in line.unicodeScalars {
       if isColour || scalar == "\u{1B}" {
         isColour = scalar != "m"

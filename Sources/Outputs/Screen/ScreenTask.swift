@@ -11,71 +11,82 @@ struct ScreenTask {
 
   /// Those to do before those to check, each in the order in which they began, so that new ones do not move the others.
   static func all(_ wording: Wording) -> [ScreenTask] {
-    func order(_ alike: [Diagnosis.Task]) -> (Int, Int64, String) {
-      let starts = alike.compactMap { $0.asFinding(among: wording.facts.findings).interval.from }
-      return (alike[0].isCertain ? 0 : 1, starts.min() ?? .min, id(of: alike[0]))
+    func order(_ alike: [Diagnosis.Task]) -> (Int64, String) {
+      let intervals = alike.map { $0.asFinding(among: wording.facts.findings).interval }
+      return (Facts.Interval(around: intervals).lowerBound, id(of: alike[0]))
     }
-    return wording.tasks.grouped(by: id(of:)).sorted(on: order, by: <).map {
-      ScreenTask($0, wording)
-    }
+    return wording.tasks.grouped(by: id(of:)).sorted(on: order, by: <)
+      .prioritizing { $0[0].isCertain }.map { ScreenTask($0, wording) }
   }
 
   private static func id(of task: Diagnosis.Task) -> String {
     switch task.source {
-    case .open(let one): "\(task.isCertain) \(one.kind) \(one.isUnnamed)"
-    case .nodeProblem(let one): "\(task.isCertain) \(one.kind?.rawValue ?? "")"
-    case .finding(let one): "\(task.isCertain) \(one.kind)"
+    case .open(let issue): "\(task.isCertain) \(issue.kind) \(issue.isUnnamed)"
+    case .nodeProblem(let problem): "\(task.isCertain) \(problem.kind?.rawValue ?? "")"
+    case .finding(let finding): "\(task.isCertain) \(finding.kind)"
     }
   }
 
   private init(_ alike: [Diagnosis.Task], _ wording: Wording) {
-    let (words, isCertain) = (wording.words, alike[0].isCertain)
+    let words = wording.words
     let findings = alike.map { $0.asFinding(among: wording.facts.findings) }
+    let (label, tone): (WordingScreen, SemanticColor) =
+      alike[0].isCertain ? (.toDo, .trouble) : (.toCheck, .warning)
+    var line = .toned(words(label), tone) + words.colon
+    let point = Self.point(of: alike[0], findings, wording)
+    if point == nil, alike.count > 1 { line += "\(alike.count)× " }
+    self.line = line + (point.map { words($0) } ?? wording.localized(findings[0].title))
+    id = Self.id(of: alike[0])
+    endsWithNames = point != nil
+    tasks = alike
+  }
+
+  /// A sentence about the findings of tasks like this one that ends with their names; nil if there is none.
+  private static func point(
+    of task: Diagnosis.Task, _ findings: [Facts.Finding], _ wording: Wording
+  )
+    -> WordingScreen?
+  {
+    let count = findings.count
     let services = findings.compactMap(\.subject.service).distinct
-    let nodes = Set(findings.flatMap(\.nodes.affected)).sorted()
-    let (count, nodeList) = (alike.count, wording.abbreviatedList(nodes, Wording.maxNames))
-    let names =
-      count == 1
-      ? wording.subject(findings[0].subject.short)
-      : services.isEmpty ? nodeList : wording.abbreviatedList(services, Wording.maxNames)
-    var point: RichText?
-    switch alike[0].source {
-    case .open(let one) where one.kind == .stillShown && !one.isUnnamed && !nodes.isEmpty:
-      point = words(
-        isCertain
-          ? WordingScreen.stillOnline(count: count, names: names, nodes: nodeList)
-          : .mayBeOnline(count: count, names: names, nodes: nodeList))
-    case .open(let one) where one.kind == .empty && !services.isEmpty:
-      point = words(WordingScreen.emptyServices(count: count, names: names))
-    case .finding(let one) where alike.count > 1 && !one.isLoggedError:
-      let what = wording.localized(one.knownRule?.descriptor.texts.summary.message ?? one.title)
-      point = words(WordingScreen.alike(count: count, names: names, what: what))
-    default: break
+    let affected = Set(findings.flatMap(\.nodes.affected)).sorted()
+    let nodes = wording.abbreviatedList(affected, Wording.maxNames)
+    var names: RichText {
+      guard count > 1 else { return wording.subject(findings[0].subject.short) }
+      return services.isEmpty ? nodes : wording.abbreviatedList(services, Wording.maxNames)
     }
-    let title: RichText =
-      (alike.count > 1 ? "\(alike.count)× " : "") + wording.localized(findings[0].title)
-    let label = words(isCertain ? WordingScreen.toDo : .toCheck)
-    line = .toned(label, isCertain ? .trouble : .warning) + words.colon + (point ?? title)
-    (id, endsWithNames, tasks) = (Self.id(of: alike[0]), point != nil, alike)
+    switch task.source {
+    case .open(let issue) where issue.kind == .stillShown && !issue.isUnnamed && !affected.isEmpty:
+      return task.isCertain
+        ? .stillOnline(count: count, names: names, nodes: nodes)
+        : .mayBeOnline(count: count, names: names, nodes: nodes)
+    case .open(let issue) where issue.kind == .empty && !services.isEmpty:
+      return .emptyServices(count: count, names: names)
+    case .finding(let finding) where count > 1 && !finding.isLoggedError:
+      let what = finding.knownRule?.descriptor.texts.summary.message ?? finding.title
+      return .alike(count: count, names: names, what: wording.localized(what))
+    default: return nil
+    }
   }
 
   /// The task in full: what is wrong, what to do, and each instance with its command.
   func details(_ wording: Wording, _ writer: TextWriter) -> [String] {
     var lines = writer.wrapped(.strong(line))
     for entry in ShortAnswerBuilder(wording).entries(tasks) {
-      lines +=
-        [""]
-        + ([entry.time.map { .toned($0, .faint) }].compactMap(\.self) + entry.lines(wording.words))
-        .flatMap { writer.wrapped($0) }
+      lines.append("")
+      if let time = entry.time { lines += writer.wrapped(.toned(time, .faint)) }
+      lines += entry.lines(wording.words).flatMap { writer.wrapped($0) }
     }
-    if tasks.count > 1 || tasks[0].command != nil { lines.append("") }
-    for task in tasks where tasks.count > 1 || task.command != nil {
-      let one = task.asFinding(among: wording.facts.findings)
-      let name = wording.name(one.subject.short).map {
-        [$0, wording.list(one.nodes.affected)].joined(separator: " · ")
+    guard tasks.count > 1 || tasks[0].command != nil else { return lines }
+    lines.append("")
+    for task in tasks {
+      let finding = task.asFinding(among: wording.facts.findings)
+      let name = wording.name(finding.subject.short).map {
+        [$0, wording.list(finding.nodes.affected)].joined(separator: " · ")
       }
-      lines += writer.wrapped(name ?? wording.localized(one.title), prefix: "- ")
-      for command in task.command.map(wording.words.text)?.split(separator: "\n") ?? [] {
+      lines += writer.wrapped(name ?? wording.localized(finding.title), prefix: "- ")
+      guard let commands = task.command else { continue }
+      for command in wording.words.text(commands).split(separator: "\n") {
         lines += Self.continued(Escaping.terminal(String(command)), width: writer.width)
       }
     }
@@ -84,17 +95,21 @@ struct ScreenTask {
 
   /// Breaks a command into lines that a shell joins again, so that it can be copied from the screen.
   static func continued(_ command: String, width: Int) -> [String] {
-    var (lines, isQuoted, isEscaped) = ([""], false, false)
+    var lines: [String] = []
+    var line = ""
+    var isQuoted = false
+    var isEscaped = false
     for character in command {
-      if !isEscaped, TextColumns.width(lines[lines.count - 1]) >= max(2, width - 4) {
+      if !isEscaped, TextColumns.width(line) >= max(2, width - 4) {
         // A backslash does not continue a line between single quotes.
-        lines[lines.count - 1] += isQuoted ? "'\\" : "\\"
-        lines.append(isQuoted ? "'" : "")
+        let quote = isQuoted ? "'" : ""
+        lines.append(line + quote + "\\")
+        line = quote
       }
-      lines[lines.count - 1].append(character)
+      line.append(character)
       if character == "'", !isEscaped { isQuoted.toggle() }
       isEscaped = character == "\\" && !isQuoted && !isEscaped
     }
-    return lines
+    return lines + [line]
   }
 }

@@ -6,12 +6,12 @@ extension StatusScreen {
   /// The page that `?` opens, which explains the keys and the states.
   func help(_ writer: TextWriter) -> [String] {
     func section(_ title: WordingScreen, _ entries: [(String, WordingScreen)]) -> [String] {
-      [writer.line(.strong(words(title)))]
-        + entries.flatMap { term, meaning -> [String] in
-          let padding = String(
-            repeating: " ", count: max(1, Self.helpTermWidth - TextColumns.width(term)))
-          return writer.wrapped(words(meaning), prefix: "  " + term + padding)
-        }
+      let lines = entries.flatMap { term, meaning in
+        let gap = max(1, Self.helpTermWidth - TextColumns.width(term))
+        let prefix = "  " + term + String(repeating: " ", count: gap)
+        return writer.wrapped(words(meaning), prefix: prefix)
+      }
+      return [writer.line(.strong(words(title)))] + lines
     }
     let keys: [(String, WordingScreen)] = [
       ("↑ ↓ k j", .helpMove), ("PgUp PgDn", .helpPage), ("Tab", .helpNextList),

@@ -3,6 +3,11 @@ extension StatusScreen {
   package enum Key: Sendable, Hashable {
     case up, down, pageUp, pageDown, nextList, open, back, erase
     case character(Character)
+
+    /// The number of lines by which the key moves down.
+    fileprivate func step(page: Int) -> Int {
+      [.up: -1, .down: 1, .pageUp: -page, .pageDown: page][self] ?? 0
+    }
   }
 
   /// A text that fills the screen.
@@ -35,7 +40,9 @@ extension StatusScreen {
       case .character(let character): filter.append(character)
       case .erase: isTyping = filter.popLast() != nil
       case .open: isTyping = false
-      case .back: (filter, isTyping) = ("", false)
+      case .back:
+        filter = ""
+        isTyping = false
       case .up, .down, .pageUp, .pageDown, .nextList:
         isTyping = false
         return false
@@ -69,43 +76,46 @@ extension StatusScreen {
     switch key {
     case .character("q"), .character("Q"): position.hasQuit = true
     case .character("?"): position.opened = position.opened?.page == .help ? nil : (.help, 0)
-    case .character("/"): (position.filter, position.isTyping, position.opened) = ("", true, nil)
-    case .back where position.opened == nil: (position.filter, position.selection) = ("", nil)
-    default:
-      let arrows: [Key: Key] = [.character("k"): .up, .character("j"): .down]
-      return moved(position, by: arrows[key] ?? key, columns: columns, rows: rows, context)
+    case .character("/"):
+      position.filter = ""
+      position.isTyping = true
+      position.opened = nil
+    case .character("k"): return self.position(after: .up, columns: columns, rows: rows, context)
+    case .character("j"): return self.position(after: .down, columns: columns, rows: rows, context)
+    case .back where position.opened != nil: position.opened = nil
+    case .back:
+      position.filter = ""
+      position.selection = nil
+    default: move(&position, by: key, columns: columns, rows: rows, context)
     }
     return position
   }
 
-  private func moved(_ start: Position, by key: Key, columns: Int, rows: Int, _ context: Context)
-    -> Position
-  {
-    var position = start
-    func step(page: Int) -> Int { [.up: -1, .down: 1, .pageUp: -page, .pageDown: page][key] ?? 0 }
+  private func move(
+    _ position: inout Position, by key: Key, columns: Int, rows: Int, _ context: Context
+  ) {
     if let (page, offset) = position.opened {
       let last = max(0, details(of: page, columns: columns).count - (rows - 1))
-      let next = min(max(0, min(offset, last) + step(page: max(1, rows - 2))), last)
-      position.opened = key == .back ? nil : (page, next)
-      return position
+      let next = min(offset, last) + key.step(page: max(1, rows - 2))
+      position.opened = (page, min(max(0, next), last))
+      return
     }
-    guard let (list, index) = selection(context) else { return position }
+    guard let (list, index) = selection(context) else { return }
     let lists = List.allCases.filter { count(of: $0, context) > 0 }
+    let previous = lists.last { $0.rawValue < list.rawValue }
     let next = lists.first { $0.rawValue > list.rawValue }
     let last = count(of: list, context) - 1
-    switch key {
-    case .back, .erase, .character: break
-    case .open: position.opened = list == .tasks ? (.task(id: tasks[index].id), 0) : nil
-    case .nextList: position.selection = (next ?? lists[0], 0)
-    case .down where index == last: position.selection = next.map { ($0, 0) } ?? (list, index)
-    case .up where index == 0:
-      let previous = lists.last { $0.rawValue < list.rawValue }
-      position.selection = previous.map { ($0, count(of: $0, context) - 1) } ?? (list, index)
-    case .up, .down, .pageUp, .pageDown:
-      let shown = layout(columns: columns, rows: rows, context).parts.first { $0.list == list }
-      let page = shown.map { $0.section.page(height: $0.height).count } ?? 1
-      position.selection = (list, min(max(0, index + step(page: page)), last))
+    switch (key, previous, next) {
+    case (.open, _, _) where list == .tasks: position.opened = (.task(id: tasks[index].id), 0)
+    case (.nextList, _, _): position.selection = (next ?? lists[0], 0)
+    case (.down, _, let next?) where index == last: position.selection = (next, 0)
+    case (.up, let previous?, _) where index == 0:
+      position.selection = (previous, count(of: previous, context) - 1)
+    case (.up, _, _), (.down, _, _), (.pageUp, _, _), (.pageDown, _, _):
+      let shown = layout(columns: columns, rows: rows, context).sections.first { $0.list == list }
+      let step = key.step(page: shown?.page.count ?? 1)
+      position.selection = (list, min(max(0, index + step), last))
+    default: break
     }
-    return position
   }
 }

@@ -19,6 +19,9 @@ package struct StatusScreen {
     package var position = Position()
 
     package init(now: Int64) { self.now = now }
+
+    /// Whether a line of this time is too old to stand for the present.
+    func isOutdated(_ time: Int64) -> Bool { now - time > OwnDuration.minutes(1) }
   }
 
   package enum Connection: Sendable, Equatable {
@@ -26,8 +29,6 @@ package struct StatusScreen {
     case lost(since: Int64)
   }
 
-  /// The age from which logs no longer stand for the present, in ms.
-  static let maxAgeMs = OwnDuration.minutes(1)
   private static let maxOperations = 10
   private static let maxCaveats = 2
 
@@ -42,10 +43,9 @@ package struct StatusScreen {
   private let searchableOperations: [OperationProgress]
 
   var wording: Wording { document.wording }
+  var facts: Facts { wording.facts }
   var words: Localizer { wording.words }
   var emptyText: WordingScreen { filter.isEmpty ? .empty : .noMatch }
-  /// False until a line has been analysed; empty lists would then look like a healthy cluster.
-  private var hasState: Bool { document.status.at != nil }
 
   /// Prepares a report whose status `query` selected; a filter searches `allInstances`, or else the rows of that status.
   package init(
@@ -58,7 +58,7 @@ package struct StatusScreen {
     delays = SyncDelay(document.wording).currentByNode
     tasks = ScreenTask.all(document.wording)
     let names = [query.what, query.service].compactMap(\.self)
-    searchableOperations = Self.operations(document.wording, about: names)
+    searchableOperations = Self.operations(in: document.wording.facts, about: names)
     operations = Self.latest(searchableOperations)
   }
 
@@ -88,12 +88,12 @@ package struct StatusScreen {
         keys += "  " + range(first..<first + lines.count, of: all.count)
       }
     } else {
-      let (head, parts, hasGaps) = layout(columns: columns, rows: rows, context)
+      let layout = layout(columns: columns, rows: rows, context)
       let selected = selection(context)?.list
-      lines = head
-      for (list, section, height) in parts where height > 0 {
-        if hasGaps { lines.append("") }
-        lines += section.lines(height: height, isSelected: list == selected) {
+      lines = layout.head
+      for section in layout.sections where section.height > 0 {
+        if layout.hasGaps { lines.append("") }
+        lines += section.lines(isSelected: section.list == selected) {
           writer.line(.toned(range($0, of: section.count), .faint))
         }
       }
@@ -114,49 +114,32 @@ package struct StatusScreen {
     return parts.joined(separator: "  ")
   }
 
-  private func textWriter(width: Int) -> TextWriter {
-    TextWriter(wording.options, wrappingAt: width)
-  }
+  private func textWriter(width: Int) -> TextWriter { .init(wording.options, wrappingAt: width) }
 
   /// The first lines, and the lists with their heights.
   func layout(columns: Int, rows: Int, _ context: Context) -> (
-    head: [String], parts: [(list: List, section: ScreenSection, height: Int)], hasGaps: Bool
+    head: [String], sections: [ScreenSection], hasGaps: Bool
   ) {
-    let (wide, sentences) = (textWriter(width: columns), head(context))
-    let head =
-      (rows < 20 ? [wide.line(sentences[0])] : Array(wide.wrapped(sentences[0]).prefix(2)))
-      + sentences.dropFirst().map { wide.line($0) }
+    let wide = textWriter(width: columns)
+    let (headline, notes) = head(context)
+    var head = rows < 20 ? [wide.line(headline)] : Array(wide.wrapped(headline).prefix(2))
+    head += (notes + caveats).map { wide.line($0) }
     let writer = textWriter(width: columns - ScreenSection.marginWidth)
     let selection = selection(context)
-    var lists: [(List, ScreenSection)] = [(.nodes, nodeSection(context, writer))].filter {
-      $0.1.count > 0
+    var sections = [nodeSection(context, writer)].filter { $0.count > 0 }
+    // Until a line has been analysed, empty lists would look like a healthy cluster.
+    if document.status.at != nil {
+      let focus = if case (.instances, let index)? = selection { index } else { 0 }
+      sections.append(instanceSection(around: focus, maxRows: rows, writer))
+      sections += [taskSection(writer), operationSection(writer)]
     }
-    if hasState {
-      let focus = selection?.list == .instances ? selection?.index : nil
-      // The last cell of a line is kept for the ellipsis.
-      let narrow = textWriter(width: writer.width - 1)
-      var latest = list(
-        .operations, operations.map { line($0, width: writer.width) }, ifEmpty: emptyText, narrow)
-      latest.baseHeight = 3
-      latest.focus = operations.firstIndex(where: \.isWaiting) ?? 0
-      var open = list(.tasks, tasks.map(\.line), ifEmpty: .empty, narrow)
-      open.entry = { [tasks, wrapped = open.entry] in
-        tasks[$0].endsWithNames ? [writer.line(tasks[$0].line)] : wrapped($0)
-      }
-      lists += [
-        (.instances, instanceSection(around: focus ?? 0, maxRows: rows, writer)),
-        (.tasks, open), (.operations, latest),
-      ]
+    var favoured = [List.instances]
+    if let selection, let place = sections.firstIndex(where: { $0.list == selection.list }) {
+      sections[place].focus = selection.index
+      if context.position.selection != nil { favoured.insert(selection.list, at: 0) }
     }
-    let place = lists.firstIndex { $0.0 == selection?.list }
-    if let selection, let place { lists[place].1.focus = selection.index }
-    let favoured = [
-      context.position.selection == nil ? nil : place, lists.firstIndex { $0.0 == .instances },
-    ]
-    let heights = ScreenSection.heights(
-      of: lists.map(\.1), in: rows - head.count - 1,
-      favoured: favoured.compactMap(\.self))
-    return (head, zip(lists, heights.each).map { ($0.0, $0.1, $1) }, heights.hasGaps)
+    let hasGaps = ScreenSection.share(rows - head.count - 1, among: &sections, favoured: favoured)
+    return (head, sections, hasGaps)
   }
 
   /// The lines of the help or of an opened task.
@@ -173,54 +156,48 @@ package struct StatusScreen {
 
   // MARK: first lines
 
-  private func head(_ context: Context) -> [RichText] {
-    guard hasState else {
-      return [.toned("● " + (obstacle(context) ?? RichText()), .warning)] + caveats
+  private func head(_ context: Context) -> (headline: RichText, notes: [RichText]) {
+    guard let at = document.status.at else {
+      return (.toned("● " + words(obstacle(context) ?? .waiting), .warning), [])
     }
-    var sentences = [obstacle(context)].compactMap(\.self)
-    if !tasks.isEmpty {
-      sentences.append(words(WordingScreen.taskCount(count: tasks.count)))
-    }
+    var sentences: [RichText] = []
+    if let obstacle = obstacle(context) { sentences.append(words(obstacle)) }
+    if !tasks.isEmpty { sentences.append(words(WordingScreen.taskCount(count: tasks.count))) }
     let isClear = sentences.isEmpty && document.isClear
     let isDisputed = document.verdict.hasDisagreement
-    sentences.insert(
-      wording.localized(document.verdict.headline), at: isDisputed ? 0 : sentences.count)
+    let verdict = wording.localized(document.verdict.headline)
+    sentences.insert(verdict, at: isDisputed ? 0 : sentences.count)
+    let text = sentences.joined(separator: words.gap)
+    let time = [document.asOf, age(of: at, context)].joined(separator: words.comma)
+    let scope = RichText.toned([time, document.cluster].joined(separator: " · "), .faint)
+    if isClear { return (.toned(.strong("✓ " + text), .shown), [scope]) }
     let isCritical = isDisputed || wording.tasks.contains(where: \.isCertain)
-    let headline: RichText = (isClear ? "✓ " : "● ") + sentences.joined(separator: words.gap)
-    let age = document.status.at.map { self.age(of: $0, context) } ?? RichText()
-    let scope = [[document.asOf, age].joined(separator: words.comma), document.cluster]
-    return [
-      .toned(.strong(headline), isClear ? .shown : isCritical ? .critical : .warning),
-      .toned(scope.joined(separator: " · "), .faint),
-    ] + caveats
+    return (.toned(.strong("● " + text), isCritical ? .critical : .warning), [scope])
   }
 
   private var caveats: [RichText] {
-    let risks = (wording.facts.malfunctions + wording.facts.risks).filter {
-      $0.severity >= .warning
-    }.map {
-      wording.asSentence(wording.localized($0.title))
-    }
-    return (document.caveats + risks).prefix(Self.maxCaveats).map { .toned($0, .warning) }
+    let risks = (facts.malfunctions + facts.risks).filter { $0.severity >= .warning }
+      .prefix(Self.maxCaveats)
+    let titles = risks.map { wording.asSentence(wording.localized($0.title)) }
+    return (document.caveats + titles).prefix(Self.maxCaveats).map { .toned($0, .warning) }
   }
 
   /// The reason why the screen may not show the present state of the whole cluster.
-  private func obstacle(_ context: Context) -> RichText? {
+  private func obstacle(_ context: Context) -> WordingScreen? {
     let lost = context.connections.values.count { $0 != .connected && $0 != .catchingUp }
-    if lost > 0 { return words(WordingScreen.lostCount(count: lost)) }
-    if context.hasEnded { return words(WordingScreen.ended) }
-    if context.isReading || context.connections.values.contains(.catchingUp) {
-      return words(WordingScreen.reading)
-    }
-    guard let at = document.status.at else { return words(WordingScreen.waiting) }
-    return context.now - at > Self.maxAgeMs ? words(WordingScreen.outdated) : nil
+    if lost > 0 { return .lostCount(count: lost) }
+    if context.hasEnded { return .ended }
+    if context.isReading || context.connections.values.contains(.catchingUp) { return .reading }
+    guard let at = document.status.at, context.isOutdated(at) else { return nil }
+    return .outdated
   }
 
   /// The time of day, with the date only if it is a day or more before the end of the logs.
   func shortTime(_ time: Int64) -> RichText {
-    let isOld = (wording.facts.span.to ?? time) - time >= CivilCalendar.day
-    return isOld
-      ? wording.clock.second(time) : RichText(own: String(wording.clock.time(time).prefix(8)))
+    if let end = facts.span.to, end - time >= CivilCalendar.day {
+      return wording.clock.second(time)
+    }
+    return RichText(own: String(wording.clock.time(time).prefix(8)))
   }
 
   /// Words such as `13 s ago`; empty for a time that cannot be compared with this machine's clock.
@@ -232,22 +209,38 @@ package struct StatusScreen {
 
   // MARK: tasks and operations
 
-  private func list(
-    _ title: WordingScreen, _ entries: [RichText], ifEmpty: WordingScreen, _ writer: TextWriter
-  )
-    -> ScreenSection
-  {
-    let suffix: RichText = entries.isEmpty ? "  " + words(ifEmpty) : RichText()
+  /// A list under a title, which `ifEmpty` follows if there are no entries.
+  func section(
+    _ list: List, _ title: WordingScreen, _ entries: [RichText], ifEmpty: WordingScreen?,
+    _ writer: TextWriter
+  ) -> ScreenSection {
+    var heading = RichText.strong(words(title))
+    if entries.isEmpty, let ifEmpty { heading += "  " + words(ifEmpty) }
+    // The last cell of a line is kept for the ellipsis.
+    let narrow = textWriter(width: writer.width - 1)
     return ScreenSection(
-      heading: writer.line(.strong(words(title)) + suffix), count: entries.count,
-      entry: { writer.wrapped(entries[$0], indent: 2) }, hasTitle: true)
+      list: list, heading: writer.line(heading), count: entries.count,
+      entry: { narrow.wrapped(entries[$0], indent: 2) }, hasTitle: true)
+  }
+
+  private func taskSection(_ writer: TextWriter) -> ScreenSection {
+    var section = section(.tasks, .tasks, tasks.map(\.line), ifEmpty: .empty, writer)
+    section.entry = { [tasks, wrapped = section.entry] index in
+      tasks[index].endsWithNames ? [writer.line(tasks[index].line)] : wrapped(index)
+    }
+    return section
+  }
+
+  private func operationSection(_ writer: TextWriter) -> ScreenSection {
+    let lines = operations.map { line($0, width: writer.width) }
+    var section = section(.operations, .operations, lines, ifEmpty: emptyText, writer)
+    section.baseHeight = 3
+    section.focus = operations.firstIndex(where: \.isWaiting) ?? 0
+    return section
   }
 
   /// The operations on subjects that have all these names.
-  private static func operations(_ wording: Wording, about names: [InputText])
-    -> [OperationProgress]
-  {
-    let facts = wording.facts
+  private static func operations(in facts: Facts, about names: [InputText]) -> [OperationProgress] {
     let names = names.filter { !(facts.nodes.map(\.id) + facts.applications).contains($0) }
     return facts.operations.compactMap { OperationProgress($0, now: facts.span.to) }
       .filter { names.allSatisfy($0.operation.subject.names.contains) }
@@ -255,8 +248,9 @@ package struct StatusScreen {
 
   /// The newest operations, in that order; none that a node waits for gives way to a newer one.
   private static func latest(_ operations: [OperationProgress]) -> [OperationProgress] {
-    let all = operations.sorted(on: { ($0.isWaiting ? 1 : 0, $0.operation.began ?? .min) }, by: >)
-    return Array(all.prefix(maxOperations)).sorted(on: { $0.operation.began ?? .min }, by: >)
+    func start(_ progress: OperationProgress) -> Int64 { progress.operation.began ?? .min }
+    let kept = operations.sorted(on: start, by: >).prioritizing(\.isWaiting).prefix(maxOperations)
+    return kept.sorted { start($0) > start($1) }
   }
 
   /// The line of an operation; if its end may be cut off, the nodes that lag come first.
@@ -265,12 +259,15 @@ package struct StatusScreen {
     let start = RichText.toned(operation.began.map(shortTime) ?? "–", .faint) + " "
     let line = start + OperationProgressLine(wording).line(progress)
     guard TextColumns.width(line.plainText) > width else { return line }
-    let ranked = zip(operation.effects, progress.states).map { effect, state in
-      (effect: effect, rank: state == .waiting || state == .missed ? 0 : effect.lag != nil ? 1 : 2)
-    }
-    operation.effects = ranked.sorted { $0.rank < $1.rank }.map(\.effect)
-    return start
-      + OperationProgressLine(wording).line(
-        OperationProgress(operation, now: wording.facts.span.to) ?? progress)
+    let effects = zip(operation.effects, progress.states)
+    let lacking = effects.filter { $1.isLacking }.map(\.0)
+    let others = effects.filter { !$1.isLacking }.map(\.0)
+    operation.effects = lacking + others.prioritizing { $0.lag != nil }
+    let reordered = OperationProgress(operation, now: facts.span.to) ?? progress
+    return start + OperationProgressLine(wording).line(reordered)
   }
+}
+
+extension OperationProgress.NodeState {
+  fileprivate var isLacking: Bool { self == .waiting || self == .missed }
 }
