@@ -16,12 +16,10 @@ package struct LazyJSONValue: Sendable {
   /// - Complexity: O(n)
   /// - Throws: `JSONError` with the offset at which the document is truncated or has trailing data.
   package init(_ bytes: [UInt8]) throws(JSONError) {
-    let start = LazyJSONValue.skipWhitespace(bytes.span, 0)
-    let end = try LazyJSONValue.end(bytes.span, start)
-    let rest = LazyJSONValue.skipWhitespace(bytes.span, end)
-    guard rest == bytes.count else {
-      throw LazyJSONValue.error(rest, "more than one document")
-    }
+    let start = Self.skipWhitespace(bytes.span, 0)
+    let end = try Self.end(bytes.span, start)
+    let rest = Self.skipWhitespace(bytes.span, end)
+    guard rest == bytes.count else { throw Self.error(rest, "more than one document") }
     self.init(bytes, start..<end)
   }
 
@@ -39,9 +37,9 @@ package struct LazyJSONValue: Sendable {
   /// The text of a string; nil for anything else.
   /// - Complexity: O(its bytes)
   package var string: String? {
-    guard range.count > 1, bytes[range.lowerBound] == LazyJSONValue.quote else { return nil }
+    guard range.count > 1, bytes[range.lowerBound] == Self.quote else { return nil }
     let text = bytes[range.lowerBound + 1..<range.upperBound - 1]
-    if !text.contains(LazyJSONValue.backslash) { return String(decoding: text, as: UTF8.self) }
+    if !text.contains(Self.backslash) { return String(decoding: text, as: UTF8.self) }
     return (try? value())?.string
   }
 
@@ -72,16 +70,14 @@ package struct LazyJSONValue: Sendable {
   private func forEachMember(_ body: (Range<Int>, Range<Int>) -> Void) throws(JSONError) {
     let span = bytes.span
     try walk("an object", open: 0x7B, close: 0x7D) { (start: Int) throws(JSONError) in
-      guard span[start] == LazyJSONValue.quote else {
-        throw LazyJSONValue.error(start, "a key is missing")
-      }
-      let endOfKey = try LazyJSONValue.end(span, start)
-      let colon = LazyJSONValue.skipWhitespace(span, endOfKey)
+      guard span[start] == Self.quote else { throw Self.error(start, "a key is missing") }
+      let endOfKey = try Self.end(span, start)
+      let colon = Self.skipWhitespace(span, endOfKey)
       guard colon < span.count, span[colon] == 0x3A else {
-        throw LazyJSONValue.error(colon, "':' is missing")
+        throw Self.error(colon, "':' is missing")
       }
-      let value = LazyJSONValue.skipWhitespace(span, colon + 1)
-      let end = try LazyJSONValue.end(span, value)
+      let value = Self.skipWhitespace(span, colon + 1)
+      let end = try Self.end(span, value)
       body(start..<endOfKey, value..<end)
       return end
     }
@@ -94,7 +90,7 @@ package struct LazyJSONValue: Sendable {
     var found: [LazyJSONValue] = []
     let span = bytes.span
     try walk("an array", open: 0x5B, close: 0x5D) { (start: Int) throws(JSONError) in
-      let end = try LazyJSONValue.end(span, start)
+      let end = try Self.end(span, start)
       found.append(LazyJSONValue(bytes, start..<end))
       return end
     }
@@ -107,20 +103,20 @@ package struct LazyJSONValue: Sendable {
   ) throws(JSONError) {
     let span = bytes.span
     guard span[range.lowerBound] == open else {
-      throw LazyJSONValue.error(range.lowerBound, "\(what) was expected")
+      throw Self.error(range.lowerBound, "\(what) was expected")
     }
     let last = range.upperBound - 1
-    var position = LazyJSONValue.skipWhitespace(span, range.lowerBound + 1)
+    var position = Self.skipWhitespace(span, range.lowerBound + 1)
     while position < last {
-      position = LazyJSONValue.skipWhitespace(span, try part(position))
+      position = Self.skipWhitespace(span, try part(position))
       if position == last { break }
       guard position < last, span[position] == 0x2C else {
-        throw LazyJSONValue.error(position, "',' is missing")
+        throw Self.error(position, "',' is missing")
       }
-      position = LazyJSONValue.skipWhitespace(span, position + 1)
+      position = Self.skipWhitespace(span, position + 1)
     }
     guard position == last, span[last] == close else {
-      throw LazyJSONValue.error(position, "\(what) does not end as it began")
+      throw Self.error(position, "\(what) does not end as it began")
     }
   }
 }
@@ -153,5 +149,4 @@ extension LazyJSONValue {
       }
     }
   }
-
 }

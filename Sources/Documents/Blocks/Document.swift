@@ -38,9 +38,7 @@ package enum DocumentBlock: Sendable, Equatable {
 
 /// A table whose rows all have as many cells as the header.
 package struct Table: Sendable, Equatable {
-  /// The titles of the columns.
   package var head: [RichText]
-  /// The cells of each row, from top to bottom.
   package var rows: [[RichText]]
   /// The HTML link target of each row's first cell, as relative path components, by row index.
   package var pages: [Int: [String]] = [:]

@@ -113,6 +113,8 @@ package struct TimelineChart: Sendable, Equatable {
     package var alike = 0
     /// A sentence that counts the consumers that are not drawn; empty if there are none.
     package var note = RichText()
+    /// Follows the name, as in `shop (+3)`.
+    package var alikeSuffix: String { alike > 0 ? " (+\(alike))" : "" }
 
     package init(
       address: String, service: String, strips: [NodeTrack], alike: Int = 0,
@@ -174,14 +176,10 @@ package struct TimelineChart: Sendable, Equatable {
     let used = Set(rows.flatMap(\.strips).flatMap(\.marks).map(\.sign))
     return MarkerSymbol.allCases.filter { $0.isCall && used.contains($0) }
   }
-}
 
-extension TimelineChart {
   /// The state that covers most of a column's time range; a faulty state wins if it covers a quarter.
-  package static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar])
-    -> TimelineChart.BarStyle
-  {
-    var best = TimelineChart.BarStyle.hidden
+  package static func shade(_ from: Int64, _ to: Int64, _ bars: [Bar]) -> BarStyle {
+    var best = BarStyle.hidden
     var bestWeight: Int64 = 0
     let first = bars.partitioningIndex { $0.to > from }
     for bar in bars[first...] {

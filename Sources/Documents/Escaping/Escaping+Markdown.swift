@@ -13,9 +13,9 @@ extension Escaping {
     var i = 0
     while i < bytes.count {
       var end = i
-      while end < bytes.count, bytes[end] > 0x20, bytes[end] < 0x7F { end += 1 }
+      while end < bytes.count, bytes[end].isGraphic { end += 1 }
       if end > i { append(word: bytes[i..<end], to: &result) }
-      while end < bytes.count, bytes[end] <= 0x20 || bytes[end] >= 0x7F {
+      while end < bytes.count, !bytes[end].isGraphic {
         result.append(bytes[end])
         end += 1
       }
@@ -37,10 +37,10 @@ extension Escaping {
     let shown = visible(text)
     guard !shown.isEmpty else { return "–" }
     let fence = String(repeating: "`", count: longestBacktickRun(shown) + 1)
-    let needsSpace =
-      shown.hasPrefix("`") || shown.hasSuffix("`")
-      || (shown.hasPrefix(" ") && shown.hasSuffix(" ") && shown.contains { $0 != " " })
-    let pad = needsSpace ? " " : ""
+    let touchesFence = shown.hasPrefix("`") || shown.hasSuffix("`")
+    // A renderer removes one space from each end, unless there is nothing else.
+    let losesSpaces = shown.hasPrefix(" ") && shown.hasSuffix(" ") && shown.contains { $0 != " " }
+    let pad = touchesFence || losesSpaces ? " " : ""
     return fence + pad + pipesEscaped(shown) + pad + fence
   }
 
@@ -51,8 +51,7 @@ extension Escaping {
     return [fence + language, shown.hasSuffix("\n") ? String(shown.dropLast()) : shown, fence]
   }
 
-  /// The length of the longest run of backticks.
-  static func longestBacktickRun(_ text: String) -> Int {
+  private static func longestBacktickRun(_ text: String) -> Int {
     text.utf8.split { $0 != UInt8(ascii: "`") }.map(\.count).max() ?? 0
   }
 
@@ -63,9 +62,8 @@ extension Escaping {
       let opening = word.prefix { $0 == UInt8(ascii: "(") }
       let closing = word.reversed().prefix { [UInt8](").,;".utf8).contains($0) }
       let core = word.dropFirst(opening.count).dropLast(closing.count)
-      guard !core.isEmpty, isAutolinked(core) else {
-        result += code(String(decoding: word, as: UTF8.self)).utf8
-        return
+      guard isAutolinked(core) else {
+        return result += code(String(decoding: word, as: UTF8.self)).utf8
       }
       result += opening
       result += code(String(decoding: core, as: UTF8.self)).utf8
@@ -77,12 +75,12 @@ extension Escaping {
       switch byte {
       case UInt8(ascii: "<"): result += "&lt;".utf8
       case UInt8(ascii: "&"):
-        let next = i + 1 < word.endIndex ? word[i + 1] : 0
-        let isEntity = next.isLetter || next == UInt8(ascii: "#")
+        let isEntity = word[orZero: i + 1].isLetter || word[orZero: i + 1] == UInt8(ascii: "#")
         result += isEntity ? "&amp;".utf8 : "&".utf8
       case UInt8(ascii: "_"):
         // An underscore inside a word is not emphasis, so DEFAULT_GROUP stays readable.
-        if !isAlphanumeric(word, i - 1) || !isAlphanumeric(word, i + 1) { result.append(0x5C) }
+        let isInside = word[orZero: i - 1].isAlphanumeric && word[orZero: i + 1].isAlphanumeric
+        if !isInside { result.append(0x5C) }
         result.append(byte)
       case UInt8(ascii: "\\"), UInt8(ascii: "`"), UInt8(ascii: "*"), UInt8(ascii: "["),
         UInt8(ascii: "]"), UInt8(ascii: "|"), UInt8(ascii: "~"), UInt8(ascii: "$"):
@@ -95,21 +93,16 @@ extension Escaping {
 
   /// True if a Markdown renderer may turn the word into a link or mention automatically.
   private static func isAutolinked(_ word: ArraySlice<UInt8>) -> Bool {
-    for i in word.indices {
-      let next = i + 1 < word.endIndex ? word[i + 1] : 0
+    word.indices.contains { i in
       switch word[i] {
-      case UInt8(ascii: "@"): return true
-      case UInt8(ascii: "#") where next.isDigit: return true
+      case UInt8(ascii: "@"): true
+      case UInt8(ascii: "#"): word[orZero: i + 1].isDigit
       case UInt8(ascii: ":"):
-        if next == UInt8(ascii: "/") || schemes.contains(where: { ends(word[..<i], $0) }) {
-          return true
-        }
-      case UInt8(ascii: "."):
-        if ends(word[..<i], [UInt8]("www".utf8)) { return true }
-      default: break
+        word[orZero: i + 1] == UInt8(ascii: "/") || schemes.contains { ends(word[..<i], $0) }
+      case UInt8(ascii: "."): ends(word[..<i], [UInt8]("www".utf8))
+      default: false
       }
     }
-    return false
   }
 
   private static let schemes = ["mailto", "xmpp", "javascript"].map { [UInt8]($0.utf8) }
@@ -117,10 +110,6 @@ extension Escaping {
   /// True if the bytes end with the given lower-case word, ignoring case.
   private static func ends(_ bytes: ArraySlice<UInt8>, _ word: [UInt8]) -> Bool {
     bytes.count >= word.count && zip(bytes.suffix(word.count), word).allSatisfy { $0 | 0x20 == $1 }
-  }
-
-  private static func isAlphanumeric(_ bytes: ArraySlice<UInt8>, _ i: Int) -> Bool {
-    bytes.indices.contains(i) && (bytes[i].isDigit || bytes[i].isLetter)
   }
 
   /// Escapes a leading character that would turn a Markdown line into a list, quote or heading.
@@ -148,4 +137,14 @@ extension Escaping {
     // Compare scalars: a pipe with a combining accent still ends a cell.
     return String(text.unicodeScalars.replacing(["|"], with: ["\\", "|"]))
   }
+}
+
+extension ArraySlice<UInt8> {
+  fileprivate subscript(orZero index: Int) -> UInt8 { indices.contains(index) ? self[index] : 0 }
+}
+
+extension UInt8 {
+  var isAlphanumeric: Bool { isDigit || isLetter }
+  /// True for printable ASCII other than the space.
+  fileprivate var isGraphic: Bool { self > 0x20 && self < 0x7F }
 }

@@ -153,8 +153,7 @@ extension Escaping {
   /// Escapes a file name for a terminal, and quotes it if it contains spaces or quotes.
   package static func fileName(_ name: String) -> String {
     let shown = terminal(name)
-    return shown.contains(" ") || shown.contains("'") || shown.isEmpty
-      ? "'\(shown)'" : shown
+    return shown.contains(" ") || shown.contains("'") || shown.isEmpty ? "'\(shown)'" : shown
   }
 
   private static func isPlain(_ byte: UInt8) -> Bool {
@@ -163,17 +162,13 @@ extension Escaping {
 
   /// A shell expression for a control character, such as `"$(printf '\033')"`.
   ///
-  /// A newline is quoted literally, because command substitution would drop it.
-  ///
-  /// NUL cannot be in an argument at all.
+  /// A newline is quoted literally, because command substitution would drop it. NUL cannot be in an argument at all.
   private static func octal(_ scalar: Unicode.Scalar) -> String {
     if scalar == "\n" { return "'\n'" }
     let bytes = String(scalar).utf8.map { "\\" + String($0, radix: 8, width: 3) }
     return "\"$(printf '\(bytes.joined())')\""
   }
-}
 
-extension Escaping {
   /// Percent-encodes all but unreserved characters and `@`, so that neither a URL nor a shell interprets the text (RFC 3986, 2.3).
   package static func urlComponent(_ text: String) -> String {
     text.utf8.map { byte in

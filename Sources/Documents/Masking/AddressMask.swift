@@ -18,7 +18,7 @@ package struct AddressMask: Sendable {
   /// - Complexity: O(lines)
   package init(logs lines: [UInt8]) {
     self.init()
-    if lines.count >= AddressMask.minKeyBytes { key = SHA256.hash(lines.span) }
+    if lines.count >= Self.minKeyBytes { key = SHA256.hash(lines.span) }
   }
 
   /// The minimum bytes of log text (about fifty lines) from which the encryption key is derived; less could be guessed.
@@ -34,7 +34,7 @@ package struct AddressMask: Sendable {
     var next = 0
     for item in found {
       result += bytes[next..<item.range.lowerBound]
-      result += name(of: item.address).utf8
+      result += (Self.pseudonymPrefix + name(of: item.address)).utf8
       next = item.range.upperBound
     }
     result += bytes[next...]
@@ -43,38 +43,35 @@ package struct AddressMask: Sendable {
 
   /// Replaces every pseudonym with its address, so that users can query what masked output shows.
   package func reveal(_ text: String) -> String {
-    let parts = text.split(separator: AddressMask.pseudonymPrefix, omittingEmptySubsequences: false)
+    let parts = text.split(separator: Self.pseudonymPrefix, omittingEmptySubsequences: false)
     return parts.dropFirst().reduce(String(parts[0])) { before, part in
       let word = part.prefix { $0.isASCII && ($0.isLetter || $0.isNumber) }
       let rest = part[word.endIndex...]
       let startsWord = before.last.map { !$0.isLetter && !$0.isNumber } ?? true
       guard startsWord, rest.first != "-", let address = address(named: word) else {
-        return before + AddressMask.pseudonymPrefix + part
+        return before + Self.pseudonymPrefix + part
       }
       return before + address.text + rest
     }
   }
-}
 
-extension AddressMask {
   private static let pseudonymPrefix = "ip-"
   /// The number of base-32 digits in an IPv4 and an IPv6 pseudonym.
   private static let (shortName, longName) = (7, 26)
 
   private func name(of address: AddressScanner.Address) -> String {
-    let code =
-      address.dotted.map { encrypt(UInt128($0), halfBits: 16) }
-      ?? encrypt(address.number, halfBits: 64)
-    let length = address.dotted == nil ? AddressMask.longName : AddressMask.shortName
-    return AddressMask.pseudonymPrefix + String(code, radix: 32, width: length)
+    guard let dotted = address.dotted else {
+      return String(encrypt(address.number, halfBits: 64), radix: 32, width: Self.longName)
+    }
+    return String(encrypt(UInt128(dotted), halfBits: 16), radix: 32, width: Self.shortName)
   }
 
   private func address(named word: Substring) -> AddressScanner.Address? {
     guard let code = UInt128(word, radix: 32) else { return nil }
     switch word.utf8.count {
-    case AddressMask.shortName where code >> 32 == 0:
+    case Self.shortName where code >> 32 == 0:
       return AddressScanner.Address(dotted: UInt32(encrypt(code, halfBits: 16, backwards: true)))
-    case AddressMask.longName:
+    case Self.longName:
       return AddressScanner.Address(number: encrypt(code, halfBits: 64, backwards: true))
     default: return nil
     }

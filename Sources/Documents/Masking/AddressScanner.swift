@@ -60,11 +60,10 @@ enum AddressScanner {
         followsNumber = true
         continue
       }
-      let isDigit = byte.isDigit
-      followsNumber = isDigit || (followsNumber && byte == UInt8(ascii: "."))
+      followsNumber = byte.isDigit || (followsNumber && byte == UInt8(ascii: "."))
       // `std::b::c` is no address, `at:fe80::1` holds one.
       let endsScope = byte == UInt8(ascii: ":") && i > 0 && bytes[i - 1] == byte
-      followsWord = isDigit || byte.isLetter || endsScope
+      followsWord = byte.isAlphanumeric || endsScope
       i += 1
     }
     return found
@@ -106,12 +105,10 @@ enum AddressScanner {
 
   /// Parses an IPv6 address at `start`, excluding a trailing dot or colon of the sentence.
   private static func colonAddress(_ bytes: [UInt8], _ start: Int) -> AddressMatch? {
-    guard bytes[start].isHexDigit || bytes[start] == UInt8(ascii: ":") else { return nil }
+    guard bytes[start].isOfIPv6 else { return nil }
     var end = start
     while end < bytes.count, end - start < longestSpelling {
-      if bytes[end].isHexDigit || bytes[end] == UInt8(ascii: ".")
-        || bytes[end] == UInt8(ascii: ":")
-      {
+      if bytes[end].isOfIPv6 || bytes[end] == UInt8(ascii: ".") {
         end += 1
       } else if let length = escapeLength(bytes, end),
         bytes[end + length - 2] == UInt8(ascii: "3"),
@@ -123,9 +120,7 @@ enum AddressScanner {
         break
       }
     }
-    if end < bytes.count, bytes[end].isLetter || bytes[end].isDigit {
-      return nil
-    }
+    if end < bytes.count, bytes[end].isAlphanumeric { return nil }
     while end > start, bytes[end - 1] == UInt8(ascii: ".") { end -= 1 }
     if let found = parseIPv6(bytes, start..<end) { return found }
     guard end > start, bytes[end - 1] == UInt8(ascii: ":") else { return nil }
@@ -165,4 +160,8 @@ enum AddressScanner {
   /// The maximum byte length of an IPv6 address: 39 characters, seven of them encoded colons (`%25253A`), plus a
   /// margin.
   private static let longestSpelling = 96
+}
+
+extension UInt8 {
+  fileprivate var isOfIPv6: Bool { isHexDigit || self == UInt8(ascii: ":") }
 }

@@ -77,20 +77,20 @@ package struct Localizer {
     }
   }
 
-  /// The separator between parts of a sentence.
-  package var comma: RichText { language == .zh ? "，" : ", " }
+  package var comma: RichText { punctuation(en: ", ", zh: "，") }
   /// The separator between two independent clauses.
-  package var semicolon: RichText { language == .zh ? "，" : "; " }
+  package var semicolon: RichText { punctuation(en: "; ", zh: "，") }
   /// The separator between list items that are clauses.
-  package var itemSemicolon: RichText { language == .zh ? "；" : "; " }
-  /// The separator between list items.
-  package var listComma: RichText { language == .zh ? "、" : ", " }
-  /// The separator between a label and its value.
-  package var colon: RichText { language == .zh ? "：" : ": " }
+  package var itemSemicolon: RichText { punctuation(en: "; ", zh: "；") }
+  package var listComma: RichText { punctuation(en: ", ", zh: "、") }
+  package var colon: RichText { punctuation(en: ": ", zh: "：") }
   /// A colon without a trailing space.
-  package var closingColon: RichText { language == .zh ? "：" : ":" }
-  /// The full stop that ends a sentence.
-  package var stop: RichText { language == .zh ? "。" : "." }
+  package var closingColon: RichText { punctuation(en: ":", zh: "：") }
+  package var stop: RichText { punctuation(en: ".", zh: "。") }
   /// The separator between sentences.
-  package var gap: RichText { language == .zh ? "" : " " }
+  package var gap: RichText { punctuation(en: " ", zh: "") }
+
+  private func punctuation(en: String, zh: String) -> RichText {
+    RichText(own: language.pick(Bilingual(en, zh)))
+  }
 }

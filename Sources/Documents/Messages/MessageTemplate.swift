@@ -16,7 +16,8 @@ package enum MessageTemplate {
   ) {
     var rest = language.pick(template).utf8[...]
     while !arguments.isEmpty, let braces = firstBraces(in: rest) {
-      let (before, place) = (Substring(rest[..<braces.lowerBound]), rest[braces].dropFirst())
+      let before = Substring(rest[..<braces.lowerBound])
+      let place = rest[braces].dropFirst()
       let name = place.prefix { $0 != bar }
       let value = arguments.first { $0.name.utf8.elementsEqual(name) }?.value
       var after = rest[braces.upperBound...].dropFirst()
@@ -54,20 +55,14 @@ package enum MessageTemplate {
   private static func spaced(_ before: Substring, _ value: Message, _ after: Substring) -> (
     Substring, Substring
   ) {
-    func isChinese(_ scalar: Unicode.Scalar?) -> Bool {
-      scalar.map { (0x4E00...0x9FFF).contains($0.value) } ?? false
-    }
-    func isLatin(_ scalar: Unicode.Scalar?) -> Bool {
-      scalar.map { $0.isASCII && (Character($0).isLetter || Character($0).isNumber || $0 == ")") }
-        ?? false
-    }
     let isOwnText =
       switch value.content {
       case .input, .number: false
       default: true
       }
     lazy var text = value.text(in: .zh).unredacted.unicodeScalars
-    var (head, tail) = (before, after)
+    var head = before
+    var tail = after
     if isChinese(before.unicodeScalars.last), isLatin(text.first) {
       head += " "
     } else if isOwnText, before.utf8.last == 0x20, isChinese(before.unicodeScalars.dropLast().last),
@@ -83,5 +78,14 @@ package enum MessageTemplate {
       tail.removeFirst()
     }
     return (head, tail)
+  }
+
+  private static func isChinese(_ scalar: Unicode.Scalar?) -> Bool {
+    scalar.map { (0x4E00...0x9FFF).contains($0.value) } ?? false
+  }
+
+  private static func isLatin(_ scalar: Unicode.Scalar?) -> Bool {
+    guard let scalar, scalar.isASCII else { return false }
+    return UInt8(ascii: scalar).isAlphanumeric || scalar == ")"
   }
 }

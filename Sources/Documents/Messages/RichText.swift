@@ -6,7 +6,6 @@ import Primitives
 /// name or the command line, so each output format escapes it. Trusted messages that are not literals come from
 /// `Localizer`.
 package struct RichText: Sendable, Hashable {
-  /// The segments of the text, in reading order.
   package private(set) var pieces: [InlineElement]
 
   package init(_ pieces: InlineElement...) { self.pieces = pieces }
@@ -21,7 +20,6 @@ package struct RichText: Sendable, Hashable {
 
   /// A name, value or command that is shown verbatim as code.
   package static func code(_ text: String) -> RichText { RichText(.code(text)) }
-  /// Emphasised text.
   package static func strong(_ phrase: RichText) -> RichText { RichText(.strong(phrase)) }
 
   /// Text that is coloured by `tone` in outputs that support colour.
@@ -31,7 +29,6 @@ package struct RichText: Sendable, Hashable {
 
   package var isEmpty: Bool { pieces.isEmpty }
 
-  /// The plain text without any formatting.
   package var plainText: String {
     pieces.reduce(into: "") { text, piece in
       switch piece {
@@ -69,15 +66,15 @@ package struct RichText: Sendable, Hashable {
 
   /// A range of the Unicode scalars of the plain text, with its formatting.
   package func slice(_ range: Range<Int>) -> RichText {
-    var (part, offset) = (RichText(), 0)
+    var part = RichText()
+    var offset = 0
     for piece in pieces {
       let scalars = RichText(piece).plainText.unicodeScalars
-      let own = (range.lowerBound - offset..<range.upperBound - offset).clamped(
-        to: 0..<scalars.count)
+      let shifted = range.lowerBound - offset..<range.upperBound - offset
+      let own = shifted.clamped(to: 0..<scalars.count)
       offset += scalars.count
       guard !own.isEmpty else { continue }
-      let text = String(
-        String.UnicodeScalarView(scalars.dropFirst(own.lowerBound).prefix(own.count)))
+      let text = String(scalars.dropFirst(own.lowerBound).prefix(own.count))
       let cut: InlineElement =
         switch piece {
         case .own: .own(text)
@@ -119,10 +116,9 @@ package struct RichText: Sendable, Hashable {
     return false
   }
 
-  /// Concatenates two texts.
-  package static func + (one: RichText, other: RichText) -> RichText {
-    var phrase = one
-    phrase += other
+  package static func + (start: RichText, more: RichText) -> RichText {
+    var phrase = start
+    phrase += more
     return phrase
   }
 
@@ -192,5 +188,4 @@ package enum SemanticColor: Sendable {
   case shown, gone, trouble
   /// Dimmed, for less important text.
   case faint
-
 }

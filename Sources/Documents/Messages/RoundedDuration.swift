@@ -39,17 +39,21 @@ package struct RoundedDuration: MessageArgument, Hashable {
   package var message: Message { Message(content: .duration(self)) }
 
   package func text(in language: Language) -> String {
-    let (sign, steps) = (milliseconds < 0 ? "−" : "", abs(milliseconds) / precision.rawValue)
-    let isChinese = language == .zh
-    let seconds = isChinese ? "秒" : "s"
-    var rest: String { String(steps % 60, width: isChinese ? 1 : 2) }
-    return switch precision {
-    case .milliseconds: "\(sign)\(steps) \(isChinese ? "毫秒" : "ms")"
-    case .hundredths: "\(sign)\(steps / 100).\(String(steps % 100, width: 2)) \(seconds)"
-    case .seconds where !hasTwoUnits: "\(sign)\(steps) \(seconds)"
-    case .seconds: "\(sign)\(steps / 60) \(isChinese ? "分" : "min") \(rest) \(seconds)"
-    case .minutes: "\(sign)\(steps / 60) " + (isChinese ? "小时 \(rest) 分钟" : "h \(rest) min")
-    }
+    let steps = abs(milliseconds) / precision.rawValue
+    let size =
+      switch (precision, language) {
+      case (.milliseconds, .en): "\(steps) ms"
+      case (.milliseconds, .zh): "\(steps) 毫秒"
+      case (.hundredths, .en): "\(steps / 100).\(String(steps % 100, width: 2)) s"
+      case (.hundredths, .zh): "\(steps / 100).\(String(steps % 100, width: 2)) 秒"
+      case (.seconds, .en) where !hasTwoUnits: "\(steps) s"
+      case (.seconds, .zh) where !hasTwoUnits: "\(steps) 秒"
+      case (.seconds, .en): "\(steps / 60) min \(String(steps % 60, width: 2)) s"
+      case (.seconds, .zh): "\(steps / 60) 分 \(steps % 60) 秒"
+      case (.minutes, .en): "\(steps / 60) h \(String(steps % 60, width: 2)) min"
+      case (.minutes, .zh): "\(steps / 60) 小时 \(steps % 60) 分钟"
+      }
+    return milliseconds < 0 ? "−" + size : size
   }
 
   /// Seconds with one decimal and a sign: `+0.6`, `−0.1`.

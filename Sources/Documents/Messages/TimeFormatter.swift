@@ -2,7 +2,6 @@ import Primitives
 
 /// Formats times given in milliseconds since the epoch.
 package enum TimeFormatter {
-
   /// Formats a time as `2026-11-22T22:09:39.767Z`; nil outside the years 1–9999 that RFC 3339 covers.
   package static func rfc3339(_ milliseconds: Int64) -> String? {
     RFC3339.years.contains(milliseconds) ? RFC3339.text(milliseconds) : nil
@@ -19,11 +18,9 @@ package enum TimeFormatter {
 
   /// Formats a time as `22:09:39.767` at the given UTC offset, or `–` outside the years 1–9999.
   package static func time(_ milliseconds: Int64, offsetMinutes: Int = 0) -> String {
-    let isTimed = SyntheticTime.isTimeOfDay(milliseconds)
-    let day = isTimed ? milliseconds - SyntheticTime.day : milliseconds
-    return rfc3339(day + Int64(offsetMinutes) * 60_000).map {
-      String($0.dropFirst(11).dropLast())
-    } ?? "–"
+    let day =
+      SyntheticTime.isTimeOfDay(milliseconds) ? milliseconds - SyntheticTime.day : milliseconds
+    guard let text = rfc3339(day + Int64(offsetMinutes) * 60_000) else { return "–" }
+    return String(text.dropFirst(11).dropLast())
   }
-
 }

@@ -71,10 +71,9 @@ package enum MarkdownReport {
   }
 
   /// Renders a cited line as a paragraph that begins with its link target.
-  private static func cited(_ citation: CitedLine) -> [String] {
-    let label =
-      "<a id=\"line-\(citation.id)\"></a>**\(citation.id).** \(markdown(citation.location))"
-    return citation.text.contains(where: \.isNewline)
-      ? [label] + Escaping.fence(citation.text) : ["\(label) \(Escaping.code(citation.text))"]
+  private static func cited(_ line: CitedLine) -> [String] {
+    let label = "<a id=\"line-\(line.id)\"></a>**\(line.id).** \(markdown(line.location))"
+    if line.text.contains(where: \.isNewline) { return [label] + Escaping.fence(line.text) }
+    return ["\(label) \(Escaping.code(line.text))"]
   }
 }

@@ -17,19 +17,16 @@ package struct TextChartRenderer {
     let longest = names.map { TextColumns.width(Escaping.visible($0)) }.max() ?? 0
     let margin = width >= 96 ? 22 : min(22, longest + 4)
     let cells = min(74, width - margin)
-    return TextChartRenderer(picture: picture, width: min(width, 100), margin: margin, cells: cells)
-      .lines
+    return Self(picture: picture, width: min(width, 100), margin: margin, cells: cells).lines
   }
 
   private var lines: [RichText] {
-    var lines = [RichText(own: axis)]
-    for strip in picture.nodes { lines.append(line(strip, indent: 0)) }
+    var lines = [RichText(own: axis)] + picture.nodes.map { line($0, indent: 0) }
     if !picture.nodesLeftOut.isEmpty { lines.append(picture.nodesLeftOut) }
     for row in picture.rows {
-      let more = row.alike > 0 ? " (+\(row.alike))" : ""
-      let availableWidth = margin + cells - more.utf8.count
       let title = Escaping.visible([row.address, row.service].joined(separator: " "))
-      lines.append("\(fitting(title, availableWidth))\(RichText(own: more))")
+      let name = fitting(title, margin + cells - row.alikeSuffix.utf8.count)
+      lines.append(RichText(name) + RichText(own: row.alikeSuffix))
       for strip in row.strips { lines.append(line(strip, indent: 2)) }
       if !row.note.isEmpty { lines.append("  " + row.note) }
     }
@@ -40,10 +37,13 @@ package struct TextChartRenderer {
   /// Explains the symbols that occur in the chart.
   private var legend: [RichText] {
     let words = picture.words
+    func entry(_ symbol: some MessageArgument & RawRepresentable<String>) -> RichText {
+      RichText(own: symbol.rawValue + " ") + words(symbol)
+    }
     let strips = picture.rows.flatMap(\.strips)
     let drawn = Set(strips.flatMap(symbols))
     var key = [TimelineChart.BarStyle.shown, .wrong, .missing, .hidden, .unknown]
-      .filter { drawn.contains($0.rawValue) }.map { RichText(own: $0.rawValue + " ") + words($0) }
+      .filter { drawn.contains($0.rawValue) }.map(entry)
     // A short bar has no space for its label.
     let labels = picture.nodes.flatMap(\.bars).map(\.label).grouped(by: \.plainText).map { $0[0] }
     if !labels.isEmpty {
@@ -51,15 +51,12 @@ package struct TextChartRenderer {
       key.append("# " + (labels.count > 2 ? words(TimelineChart.BarStyle.disturbed) : all))
     }
     let inLanes = Set(picture.nodes.flatMap(symbols))
-    key += picture.activityStyles.filter { inLanes.contains($0.rawValue) }.map {
-      RichText(own: $0.rawValue + " ") + words($0)
-    }
-    key += picture.callSymbols.map { RichText(own: $0.rawValue + " ") + words($0) }
+    key += picture.activityStyles.filter { inLanes.contains($0.rawValue) }.map(entry)
+    key += picture.callSymbols.map(entry)
     let marked = Set(strips.flatMap(\.marks).map(\.sign))
     let signs = TimelineChart.MarkerSymbol.allCases.filter { !$0.isCall && marked.contains($0) }
-      .map { RichText(own: $0.rawValue + " ") + words($0) }
     if !signs.isEmpty {
-      let all = signs.joined(separator: words.comma) + words.closingColon
+      let all = signs.map(entry).joined(separator: words.comma) + words.closingColon
       key += [all, words(WordingPicture.atAsked)].packed(words.gap, width: width)
     }
     if picture.omittedTracks > 0 {
@@ -89,7 +86,7 @@ package struct TextChartRenderer {
 
   private func line(_ strip: TimelineChart.NodeTrack, indent: Int) -> RichText {
     let name = fitting(Escaping.visible(strip.title.plainText), margin - indent - 1)
-    let blanks = margin - indent - TextColumns.width(name)
+    func spaces(_ count: Int) -> RichText { RichText(own: String(repeating: " ", count: count)) }
     var signs = symbols(of: strip)
     for mark in strip.marks {
       var at = columnIndex(mark.at)
@@ -97,9 +94,7 @@ package struct TextChartRenderer {
       while at + 1 < cells, "v^x".contains(signs[at]) { at += 1 }
       signs[at] = mark.sign.rawValue
     }
-    var phrase =
-      RichText(own: String(repeating: " ", count: indent)) + "\(name)"
-      + RichText(own: String(repeating: " ", count: blanks))
+    var phrase = spaces(indent) + "\(name)" + spaces(margin - indent - TextColumns.width(name))
     var start = 0
     // Letters in a node's track are labels, not markers.
     let tones = signs.map { indent == 0 && $0 != "." ? .warning : tone($0) }

@@ -11,7 +11,6 @@ package struct TextWriter: Sendable {
 
   /// A stand-in for a non-breaking space; `Escaping.terminal` removes this character from untrusted text.
   private static let nonBreakingSpace: Character = "\u{1}"
-  /// The escape sequence that resets colours.
   private static let resetColours = "\u{1B}[0m"
 
   /// Converts rich text to terminal-safe text; no other function does.
@@ -28,13 +27,13 @@ package struct TextWriter: Sendable {
       case .strong(let phrase): text += coloured("1", line(phrase, blank: blank))
       case .evidence(let id): text += "[\(id)]"
       case .toned(let phrase, let tone):
-        text += coloured(TextWriter.code(tone), line(phrase, blank: blank))
+        text += coloured(Self.code(tone), line(phrase, blank: blank))
       }
     }
   }
 
   private func coloured(_ code: String, _ text: String) -> String {
-    hasColours && !text.isEmpty ? "\u{1B}[\(code)m\(text)\(TextWriter.resetColours)" : text
+    hasColours && !text.isEmpty ? "\u{1B}[\(code)m\(text)\(Self.resetColours)" : text
   }
 
   /// The ANSI colour code of a tone.
@@ -80,25 +79,25 @@ package struct TextWriter: Sendable {
   package func wrapped(_ phrase: RichText, prefix mark: String = "", indent: Int? = nil) -> [String]
   {
     guard wraps else { return [mark + line(phrase)] }
-    let text = line(phrase, blank: TextWriter.nonBreakingSpace)
+    let text = line(phrase, blank: Self.nonBreakingSpace)
     return wrapText(text, prefix: mark, indent: indent ?? TextColumns.width(mark))
   }
 
   private func wrapText(_ text: String, prefix mark: String, indent: Int) -> [String] {
     // The filler reserves the part of the prefix that is wider than the indent.
     let overhang = max(0, TextColumns.width(mark) - indent)
-    let filler = String(repeating: TextWriter.nonBreakingSpace, count: overhang)
+    let filler = String(repeating: Self.nonBreakingSpace, count: overhang)
     var lines = TextColumns.wrapped(filler + text, indent: indent, width: width)
     lines[0] = mark + String(lines[0].unicodeScalars.dropFirst(indent + overhang))
     // Pagers reset colours at the end of each line, so reopen them.
     var open = ""
     return lines.map { line in
-      let whole = open + line.map { $0 == TextWriter.nonBreakingSpace ? " " : $0 }
+      let whole = open + line.map { $0 == Self.nonBreakingSpace ? " " : $0 }
       let tail =
-        whole.split(separator: TextWriter.resetColours, omittingEmptySubsequences: false).last ?? ""
+        whole.split(separator: Self.resetColours, omittingEmptySubsequences: false).last ?? ""
       open = tail.split(separator: "\u{1B}", omittingEmptySubsequences: false).dropFirst()
         .map { "\u{1B}\($0.prefix { $0 != "m" })m" }.joined()
-      return open.isEmpty ? whole : whole + TextWriter.resetColours
+      return open.isEmpty ? whole : whole + Self.resetColours
     }
   }
 
