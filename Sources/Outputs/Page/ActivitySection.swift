@@ -21,25 +21,24 @@ struct ActivitySection: SectionBuilder {
     let ends = spans.flatMap { [$0.from, min($0.to, wording.lastMoment ?? .max)] }
     let chart = ChartBuilder(wording).chart(
       of: facts.timelines, covering: ends + changes, hasAllLanes: true)
-    guard let from = chart?.from ?? facts.span.from, let to = chart?.to ?? facts.span.to,
-      from < to, chart != nil || clock.isKnown(from) && spans.count + changes.count > 1
-    else { return [] }
-    let (slots, name) = (HTMLPage.Activity.slots, words(WordingPage.changes))
+    guard let time = timeAxis(of: chart, eventCount: spans.count + changes.count) else { return [] }
+    let slots = HTMLPage.Activity.slots
+    let name = words(WordingPage.changes)
     let bySlot = Dictionary(grouping: changes) {
-      min(slots - 1, max(0, $0 - from) * slots / (to - from))
+      min(slots - 1, max(0, $0 - time.lowerBound) * slots / (time.upperBound - time.lowerBound))
     }
     let named = spans.count > Self.maxIncidentTracks ? Self.maxIncidentTracks - 1 : spans.count
     var activity = HTMLPage.Activity(
-      time: from...to, ticks: clock.ticks(from...to),
+      time: time, ticks: clock.ticks(time),
       incidents: spans.prefix(named).map {
         (wording.incidents.count > 1 ? $0.tooltip : words(WordingPage.incident), [$0])
       },
       changesTitle: "\(name) (\(changes.count))",
       changes: bySlot.sorted { $0.key < $1.key }.map { slot, all in
-        let time = clock.span(Facts.Interval(from: all.min(), to: all.max()))
-        return (slot, all.count, "\(time) · \(name)\(words.colon)\(all.count)" as RichText)
+        let span = clock.span(Facts.Interval(from: all.min(), to: all.max()))
+        return (slot, all.count, "\(span) · \(name)\(words.colon)\(all.count)" as RichText)
       })
-    activity.harm = HarmChartBuilder(wording).chart(in: from...to)
+    activity.harm = HarmChartBuilder(wording).chart(in: time)
     let rest = spans.dropFirst(named)
     if !rest.isEmpty {
       let label = words(WordingPage.more(count: rest.count))
@@ -47,5 +46,14 @@ struct ActivitySection: SectionBuilder {
     }
     let title = chart == nil ? words(WordingPage.activity) : words(WordingHeading.picture)
     return [HTMLPage.Section(title: title, content: .activity(activity, chart))]
+  }
+
+  /// The time range of the chart; without one, that of the logs if they have times and several events to draw.
+  private func timeAxis(of chart: TimelineChart?, eventCount: Int) -> ClosedRange<Int64>? {
+    if let chart { return chart.from < chart.to ? chart.from...chart.to : nil }
+    guard let from = facts.span.from, let to = facts.span.to, from < to, clock.isKnown(from),
+      eventCount > 1
+    else { return nil }
+    return from...to
   }
 }

@@ -67,8 +67,7 @@ extension HTMLPage {
     let lead = blocks.prefix { $0.sectionTitle == nil }
     self.init(
       title: title, headline: lead.first?.phrases.first ?? RichText(),
-      notes: Array(lead.dropFirst()),
-      sections: HTMLPage.sections(Array(blocks.dropFirst(lead.count))))
+      notes: Array(lead.dropFirst()), sections: Self.sections(blocks))
   }
 
   /// A section for each heading of level 2, with the blocks that follow it.
@@ -83,14 +82,13 @@ extension HTMLPage {
 
   /// Every block of the page, in order; a card counts as a paragraph.
   var blocks: [DocumentBlock] {
-    notes
-      + sections.flatMap { section -> [DocumentBlock] in
-        switch section.content {
-        case .blocks(let blocks): blocks
-        case .cards(let cards, _): cards.map { .paragraph($0.says + $0.footnote) }
-        case .activity: []
-        }
+    sections.reduce(into: notes) { all, section in
+      switch section.content {
+      case .blocks(let blocks): all += blocks
+      case .cards(let cards, _): all += cards.map { .paragraph($0.says + $0.footnote) }
+      case .activity: break
       }
+    }
   }
 }
 

@@ -5,19 +5,17 @@ import Primitives
 /// All text goes through `html`, which escapes it, and the content security policy allows only the page's own script.
 /// Cited lines appear in the part that cites them, or else at the end.
 package enum HTMLReport {
-
-  /// Renders a page model as an HTML document.
   static func render(_ page: HTMLPage, _ options: RenderOptions) -> String {
     let words = Localizer(Redactor(options))
     func label(_ entry: some MessageArgument) -> String { Escaping.html(words.text(entry)) }
     let filter = label(page.filter)
-    let kept = options.refreshedAt.map { time in
-      let says = html(words(WordingPicture.kept(time: time)))
-      return "<!-- run -->\n<p id=\"kept\">\(says)</p>\n<!-- /run -->\n"
+    var kept = ""
+    var reload = ""
+    if let time = options.refreshedAt {
+      kept = ofRun("<p id=\"kept\">\(html(words(WordingPicture.kept(time: time))))</p>\n")
+      // Fallback for browsers without JavaScript.
+      reload = "\n<noscript><meta http-equiv=\"refresh\" content=\"15\"></noscript>"
     }
-    // Fallback for browsers without JavaScript.
-    let reload =
-      kept == nil ? "" : "\n<noscript><meta http-equiv=\"refresh\" content=\"15\"></noscript>"
     var body = BodyWriter(page, words)
     let notes = body.text(page.notes)
     let cells = page.figures.map {
@@ -37,7 +35,7 @@ package enum HTMLReport {
       <title>\(Escaping.html((page.headline + " · " + page.title).plainText))</title>
       <style>\(style)</style></head><body data-copy="\(label(WordingPage.copy))" data-copied="\(label(WordingPage.copied))">
       <main><header class="\(page.tone.map { "\($0)" } ?? "")"><p>\(html(page.title))</p><h1>\(html(page.headline))</h1>
-      \(notes)\(kept ?? "")</header>\(figures)
+      \(notes)\(kept)</header>\(figures)
       <div id="filter" hidden><input id="about" type="search" autocomplete="off" placeholder="\(filter)" aria-label="\(filter)">
       <span id="none" role="status" hidden>\(label(WordingPicture.noMatch))</span></div>
       \(SVGChartRenderer.patterns)\(sections)</main>
@@ -62,14 +60,19 @@ package enum HTMLReport {
         text += "<a href=\"#\(id)\">\(id)</a>"
       case .link(let address):
         let shown = Escaping.html(address)
-        text +=
-          address.hasPrefix("https://")
-          ? "<a href=\"\(shown)\" rel=\"noreferrer\">\(shown)</a>" : shown
+        guard address.hasPrefix("https://") else { return text += shown }
+        text += "<a href=\"\(shown)\" rel=\"noreferrer\">\(shown)</a>"
       case .toned(let phrase, let tone):
         text += "<span class=\"chip \(tone)\">\(html(phrase))</span>"
       }
     }
   }
+
+  static func folded(_ kind: String, _ title: RichText, _ inner: String) -> String {
+    "<details class=\"\(kind)\"><summary>\(html(title))</summary>\n\(inner)</details>\n"
+  }
+
+  private static func ofRun(_ inner: String) -> String { "<!-- run -->\n\(inner)<!-- /run -->\n" }
 
   /// Renders a page's sections, and tracks the table of contents and the cited lines already shown.
   private struct BodyWriter {
@@ -131,27 +134,23 @@ package enum HTMLReport {
         return folded("part", title, inner)
       case .folded(let label, let blocks): return folded("more", label, text(blocks))
       case .evidence(let citations): return text(unwritten(citations))
-      case .ofRun(let blocks): return "<!-- run -->\n" + text(blocks) + "<!-- /run -->\n"
+      case .ofRun(let blocks): return ofRun(text(blocks))
       }
-    }
-
-    private func folded(_ kind: String, _ title: RichText, _ inner: String) -> String {
-      "<details class=\"\(kind)\"><summary>\(html(title))</summary>\n\(inner)</details>\n"
     }
 
     private func text(_ card: HTMLPage.TaskCard, _ tone: SemanticColor) -> String {
       let items = card.items.map { item in
         "<div class=\"item\">\(html(item.name))\(item.command.map(text(command:)) ?? "")</div>\n"
       }
-      var inner = items.prefix(BodyWriter.openItems).joined()
-      if items.count > BodyWriter.openItems {
-        let more = words(WordingPage.more(count: items.count - BodyWriter.openItems))
-        inner += folded("more", more, items.dropFirst(BodyWriter.openItems).joined())
+      var inner = items.prefix(Self.openItems).joined()
+      if case let more = items.dropFirst(Self.openItems), !more.isEmpty {
+        inner += folded("more", words(WordingPage.more(count: more.count)), more.joined())
       }
-      let rest = card.leftOut > 0 ? words(WordingPage.capped(count: card.leftOut)) : ""
-      let footnote = [rest, card.footnote].joined(separator: " ")
-      return "<article class=\"\(tone)\"><p>\(html(card.says))</p>\n\(inner)"
-        + (footnote.isEmpty ? "" : "<p class=\"dim\">\(html(footnote))</p>") + "</article>\n"
+      var notes = [card.footnote]
+      if card.leftOut > 0 { notes.insert(words(WordingPage.capped(count: card.leftOut)), at: 0) }
+      let footnote = notes.joined(separator: " ")
+      if !footnote.isEmpty { inner += "<p class=\"dim\">\(html(footnote))</p>" }
+      return "<article class=\"\(tone)\"><p>\(html(card.says))</p>\n\(inner)</article>\n"
     }
 
     private func text(command: String) -> String {
@@ -170,9 +169,9 @@ package enum HTMLReport {
         }
         return "<tr>" + zip(names, cells).map { "<td data-of=\"\($0)\">\($1)</td>" }.joined()
           + "</tr>\n"
-      }.joined()
-      return
-        "<div class=\"scroll\"><table><thead><tr>\(head)</tr></thead><tbody>\n\(rows)</tbody></table></div>\n"
+      }
+      return "<div class=\"scroll\"><table><thead><tr>\(head)</tr></thead>"
+        + "<tbody>\n\(rows.joined())</tbody></table></div>\n"
     }
 
     /// Returns the cited lines that are not on the page yet, and marks them as written.
@@ -183,9 +182,9 @@ package enum HTMLReport {
     /// Renders cited lines, each with its id as the link target.
     private func text(_ citations: [CitedLine]) -> String {
       guard !citations.isEmpty else { return "" }
-      let items = citations.map { one in
-        "<li id=\"\(Escaping.html(one.id))\">\(Escaping.html(one.id)) \(html(one.location))"
-          + "<pre>\(Escaping.html(one.text, keepsLineEnds: true))</pre></li>\n"
+      let items = citations.map { line in
+        "<li id=\"\(Escaping.html(line.id))\">\(Escaping.html(line.id)) \(html(line.location))"
+          + "<pre>\(Escaping.html(line.text, keepsLineEnds: true))</pre></li>\n"
       }
       return "<ul class=\"lines\">\n\(items.joined())</ul>\n"
     }

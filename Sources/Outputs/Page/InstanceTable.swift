@@ -8,60 +8,53 @@ struct InstanceTable: SectionBuilder {
   func build() -> [HTMLPage.Section] {
     guard !facts.timelines.isEmpty, facts.input.logs != .applications,
       let end = wording.lastMoment
-    else {
-      return []
-    }
+    else { return [] }
     let all = facts.timelines.map { (timeline: $0, state: state(of: $0, at: end)) }
-    let ordered = all.filter(\.state.isWrong) + all.filter { !$0.state.isWrong }
+    let ordered = all.prioritizing(\.state.isWrong)
     let rows = ordered.prefix(PageBuilder.maxRows).map { timeline, state -> [RichText] in
-      let requests = facts.operations.filter {
-        $0.by != nil && $0.guess.subject.isSame(as: timeline.subject)
-      }
-      let request = requests.max { $0.began ?? .min < $1.began ?? .min }
-      return [
-        words.code(timeline.subject.address ?? "?"), wording.subject(timeline.subject.serviceOnly),
-        state.says,
-        lastChange(of: timeline, before: end).map(clock.second) ?? RichText(),
-        request.map(requestSummary) ?? RichText(), words(request?.by?.address ?? ""),
-      ]
+      let subject = timeline.subject
+      let names = [words.code(subject.address ?? "?"), wording.subject(subject.serviceOnly)]
+      let changed = lastChange(of: timeline, before: end).map(clock.second) ?? RichText()
+      return names + [state.says, changed] + lastRequest(on: subject)
     }
     let head: [WordingPage] = [.instance, .service, .atEnd, .lastChange, .lastRequest, .by]
     let table = Table(head: head.map { words($0) }, rows: rows)
     let left = all.count - rows.count + (facts.omittedCounts["timelines"] ?? 0)
-    return [
-      HTMLPage.Section(
-        title: words(WordingPage.instances),
-        content: .blocks([.table(table)] + wording.leftOut(left)),
-        isOpen: rows.count <= ChartBuilder.maxChartRows)
-    ]
+    let content = HTMLPage.SectionContent.blocks([.table(table)] + wording.leftOut(left))
+    let isOpen = rows.count <= ChartBuilder.maxChartRows
+    return [.init(title: words(WordingPage.instances), content: content, isOpen: isOpen)]
   }
 
   /// The time of the instance's last state change on any node, ignoring periods of unknown state.
   private func lastChange(of timeline: Facts.Timeline, before end: Int64) -> Int64? {
     timeline.nodes.compactMap { row in
-      let known = row.periods.filter { $0.state != .unknown && $0.from ?? .min <= end }
+      let known = row.periods.filter { $0.state != .unknown && !$0.interval.begins(after: end) }
       return known.reversed().prefix { $0.state == known.last?.state }.last?.from
     }.max()
   }
 
-  /// The request's kind, such as "offline", with its certainty if unproved and its status if it failed.
-  private func requestSummary(_ request: Facts.Operation) -> RichText {
-    let guess = request.guess
-    let doubt = guess.verdict == .proved ? RichText() : words(guess.verdict)
-    let failure = request.status.flatMap { status in
-      status < 400 ? nil : words(WordingNote.statusWas(status: status))
+  /// The cells of the last request: its kind with its certainty if unproved and its status if it failed, and its sender.
+  private func lastRequest(on subject: Facts.Subject) -> [RichText] {
+    let requests = facts.operations.filter { $0.by != nil && $0.guess.subject.isSame(as: subject) }
+    guard let request = requests.max(by: { $0.began ?? .min < $1.began ?? .min }) else {
+      return ["", ""]
     }
-    let says = [words(guess.kind), doubt, failure ?? RichText()].joined(separator: words.comma)
-    return "\(says) \(wording.links(request.evidence, limit: 1))"
+    var says = [words(request.guess.kind)]
+    if request.guess.verdict != .proved { says.append(words(request.guess.verdict)) }
+    if let status = request.status, status >= 400 {
+      says.append(words(WordingNote.statusWas(status: status)))
+    }
+    let links = wording.links(request.evidence, limit: 1)
+    return ["\(says.joined(separator: words.comma)) \(links)", words(request.by?.address ?? "")]
   }
 
   /// The instance's state per node ("offline: node1, node2 · online: node3"), and whether any node lists it wrongly.
   private func state(of timeline: Facts.Timeline, at end: Int64) -> (says: RichText, isWrong: Bool)
   {
     let states = timeline.nodes.map { row in
-      let state = row.periods.last { $0.from ?? .min <= end }?.state ?? .unknown
+      let state = row.periods.last { !$0.interval.begins(after: end) }?.state ?? .unknown
       let isWrong = wording.rows(of: timeline.subject).contains {
-        $0.node == row.node && $0.from <= end && end < $0.period.to ?? .max
+        $0.node == row.node && $0.from <= end && end < $0.period.upperBound
       }
       let says = isWrong && state == .shown ? words(WordingPage.stillOnline) : words(state)
       return (node: row.node, says: says, isWrong: isWrong)
@@ -72,8 +65,7 @@ struct InstanceTable: SectionBuilder {
         groups.count == 1
         ? words(WordingPage.allNodes)
         : wording.abbreviatedList(group.map(\.node), Wording.maxNames)
-      return "\(RichText.toned(group[0].says, group[0].isWrong ? .trouble : .faint)) \(nodes)"
-        as RichText
+      return RichText.toned(group[0].says, group[0].isWrong ? .trouble : .faint) + " " + nodes
     }
     return (says.joined(separator: " "), states.contains(where: \.isWrong))
   }

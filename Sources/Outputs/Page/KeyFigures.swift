@@ -13,7 +13,6 @@ struct KeyFigures: SectionBuilder {
   /// The failed calls, duration, services and nodes of all incidents; time in which several overlap counts once.
   func figures() -> [(value: RichText, label: RichText)] {
     let incidents = wording.incidents
-    let findings = incidents.flatMap(\.findings)
     let calls = facts.failedCalls.callCount
     let hasConsumers =
       calls > 0 || facts.input.logs == .applications || !facts.applications.isEmpty
@@ -34,16 +33,15 @@ struct KeyFigures: SectionBuilder {
         ? .duration(count: incidents.count) : .durationSoFar(count: incidents.count)
       figures.append((words(RoundedDuration(total, wholeSeconds: true)), words(label)))
     }
-    let faults = findings.filter { $0.severity >= .warning }
+    let faults = incidents.flatMap(\.findings).filter { $0.severity >= .warning }
     let harm = Harm(facts.wrongListings)
-    if !harm.isEmpty {
+    var subjects = harm.rows.map(\.subject)
+    if harm.isEmpty {
+      subjects += incidents.flatMap(\.subjects) + faults.map(\.subject)
+    } else {
       figures.append(("\(harm.instanceCount)", words(WordingPage.affectedInstances)))
+      subjects += faults.filter { $0.calls != nil || $0.isEmptyService }.map(\.subject)
     }
-    let others =
-      harm.isEmpty
-      ? incidents.flatMap(\.subjects) + faults.map(\.subject)
-      : faults.filter { $0.calls != nil || $0.isEmptyService }.map(\.subject)
-    let subjects = harm.rows.map(\.subject) + others
     let services = Set(subjects.filter { $0.service != nil }.map(\.listedService))
     figures.append(("\(services.count)", words(WordingPage.affectedServices)))
     guard facts.input.logs != .applications else { return figures }
@@ -51,8 +49,6 @@ struct KeyFigures: SectionBuilder {
       incidents.flatMap { $0.nodeProblems.flatMap(\.nodes) + $0.unresolvedIssues.flatMap(\.nodes) }
         + faults.flatMap(\.nodes.affected))
     let count = facts.nodes.count { nodes.contains($0.id) }
-    return figures + [
-      ("\(count)", words(WordingPage.affectedNodes(all: facts.nodes.count)))
-    ]
+    return figures + [("\(count)", words(WordingPage.affectedNodes(all: facts.nodes.count)))]
   }
 }

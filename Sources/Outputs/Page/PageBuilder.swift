@@ -13,8 +13,6 @@ struct PageBuilder: SectionBuilder {
 
   func page() -> HTMLPage {
     let answer = ShortAnswer(wording)
-    let toDo = TaskCards(wording).cards(wording.tasks.filter(\.isCertain))
-    let toCheck = TaskCards(wording).cards(wording.tasks.filter { !$0.isCertain })
     let postMortem = PostMortem(wording)
     var page = HTMLPage(
       title: words(WordingHeading.report), headline: answer.verdict.headline,
@@ -33,10 +31,13 @@ struct PageBuilder: SectionBuilder {
         page.notes.insert(.paragraph(postMortem.verdict), at: 0)
       }
     }
-    for (title, cards, tone) in [
-      (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
-    ] where !cards.isEmpty {
-      page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
+    for (title, isCertain, tone) in [
+      (WordingPage.toDo, true, SemanticColor.critical), (.toCheck, false, .warning),
+    ] {
+      let cards = TaskCards(wording).cards(wording.tasks.filter { $0.isCertain == isCertain })
+      if !cards.isEmpty {
+        page.sections.append(.init(title: words(title), content: .cards(cards, tone)))
+      }
     }
     page.sections +=
       incidents(postMortem) + InstanceTable(wording).build()
@@ -64,8 +65,7 @@ struct PageBuilder: SectionBuilder {
     guard let table = MemberTable(wording).table else { return [] }
     var blocks = [DocumentBlock.table(table)]
     if table.rows.count > Self.maxOpenMembers {
-      let all = zip(facts.members, table.rows)
-      let rows = (all.filter { !$0.0.isWell } + all.filter { $0.0.isWell }).map(\.1)
+      let rows = Array(zip(facts.members, table.rows)).prioritizing { !$0.0.isWell }.map(\.1)
       let rest = Table(head: table.head, rows: Array(rows[Self.maxOpenMembers...]))
       blocks = [
         .table(Table(head: table.head, rows: Array(rows[..<Self.maxOpenMembers]))),
@@ -80,7 +80,7 @@ struct PageBuilder: SectionBuilder {
     guard let main = postMortem.chapters.first else {
       return [.init(title: words(WordingPage.happened), content: .blocks(postMortem.routineEvents))]
     }
-    let isLong = (facts.span.to ?? 0) - (facts.span.from ?? 0) > Self.maxSingleChartMs
+    let isLong = facts.span.end - facts.span.start > Self.maxSingleChartMs
     // The cards already have the tasks.
     let detail = IncidentChapter.Detail(
       maxServices: Self.maxRows, hasChart: isLong, hasTasks: false)
@@ -89,10 +89,10 @@ struct PageBuilder: SectionBuilder {
       blocks.insert(.paragraph(main.facts), at: 1)
       return HTMLPage.sections(blocks)
     }
-    let parts = postMortem.chapters.map {
-      HTMLPage.Section(
-        title: $0.title, content: .blocks([.paragraph($0.facts)] + $0.parts(level: 3, detail)),
-        isOpen: $0.incident.rank == 0)
+    let parts = postMortem.chapters.map { chapter in
+      let blocks = [.paragraph(chapter.facts)] + chapter.parts(level: 3, detail)
+      return HTMLPage.Section(
+        title: chapter.title, content: .blocks(blocks), isOpen: chapter.incident.rank == 0)
     }
     return [.init(title: words(WordingPage.incidents), content: .blocks(postMortem.overview))]
       + parts
