@@ -12,52 +12,56 @@ extension PodHistory {
     JSONWriter.document(Self.schema, Redactor(RenderOptions())) { json in
       json.member("context", context)
       json.member("atMs", readAt)
-      json.objects("outages", outages) { json, one in
-        json.member("node", one.node)
-        json.member("pod", one.pod)
-        json.member("ip", one.ip)
-        json.member("container", one.container)
-        json.member("cause", one.cause)
-        json.member("fromMs", one.began)
-        json.member("stoppedMs", one.stoppedAt)
-        json.member("restartedMs", one.restartedAt)
-        json.member("toMs", one.ended)
-        json.member("exitCode", one.exitCode)
-        json.member("restarts", one.restartCount)
-        json.member("repeated", one.isRepeated)
-        json.member("mayBeStarting", one.mayBeStarting)
-        json.member("detail", InputText(one.detail))
-        json.member("console", one.console.split(separator: "\n").map { InputText(String($0)) })
+      json.objects("outages", outages) { json, outage in
+        json.member("node", outage.node)
+        json.member("pod", outage.pod)
+        json.member("ip", outage.ip)
+        json.member("container", outage.container)
+        json.member("cause", outage.cause)
+        json.member("fromMs", outage.began)
+        json.member("stoppedMs", outage.stoppedAt)
+        json.member("restartedMs", outage.restartedAt)
+        json.member("toMs", outage.ended)
+        json.member("exitCode", outage.exitCode)
+        json.member("restarts", outage.restartCount)
+        json.member("repeated", outage.isRepeated)
+        json.member("mayBeStarting", outage.mayBeStarting)
+        json.member("detail", InputText(outage.detail))
+        json.member("console", outage.console.split(separator: "\n").map { InputText(String($0)) })
       }
     }
   }
 
   /// Reads the stored form; nil if the file is damaged or of a later version.
   package init?(file: Path) {
-    func time(_ value: JSONValue?) -> Int64? {
-      value?.integer.flatMap { TimeFormatter.rfc3339($0) == nil ? nil : $0 }
-    }
     guard let document = try? JSONValue(reading: SystemCalls.head(of: file, Self.maxBytes)),
-      document["schema"]?.string == Self.schema, let at = time(document["atMs"])
+      document["schema"]?.string == Self.schema, let at = Self.time(document["atMs"])
     else { return nil }
-    var outages: [PodOutage] = []
-    for value in document["outages"]?.elements ?? [] {
-      func text(_ key: String) -> String { value[key]?.string ?? "" }
-      guard let cause = PodOutage.Cause(rawValue: text("cause")), let began = time(value["fromMs"])
-      else { return nil }
-      var one = PodOutage(cause, began: began)
-      (one.node, one.pod, one.ip) = (text("node"), text("pod"), value["ip"]?.string)
-      (one.container, one.detail) = (text("container"), text("detail"))
-      (one.stoppedAt, one.restartedAt) = (time(value["stoppedMs"]), time(value["restartedMs"]))
-      one.ended = time(value["toMs"])
-      one.exitCode = Int(value["exitCode"]?.integer ?? 0)
-      one.restartCount = Int(value["restarts"]?.integer ?? 0)
-      one.isRepeated = value["repeated"]?.bool == true
-      one.mayBeStarting = value["mayBeStarting"]?.bool == true
-      one.console = (value["console"]?.elements ?? []).compactMap(\.string).map { $0 + "\n" }
-        .joined()
-      outages.append(one)
-    }
+    let outages = document.list("outages").compactMap(Self.outage)
+    guard outages.count == document.list("outages").count else { return nil }
     self.init(context: document["context"]?.string, readAt: at, outages: outages)
+  }
+
+  private static func time(_ value: JSONValue?) -> Int64? { value?.integer(in: RFC3339.years) }
+
+  private static func outage(_ json: JSONValue) -> PodOutage? {
+    func text(_ key: String) -> String { json[key]?.string ?? "" }
+    guard let cause = PodOutage.Cause(rawValue: text("cause")), let began = time(json["fromMs"])
+    else { return nil }
+    var outage = PodOutage(cause, began: began)
+    outage.node = text("node")
+    outage.pod = text("pod")
+    outage.ip = json["ip"]?.string
+    outage.container = text("container")
+    outage.detail = text("detail")
+    outage.stoppedAt = time(json["stoppedMs"])
+    outage.restartedAt = time(json["restartedMs"])
+    outage.ended = time(json["toMs"])
+    outage.exitCode = Int(json["exitCode"]?.integer ?? 0)
+    outage.restartCount = Int(json["restarts"]?.integer ?? 0)
+    json.read("repeated", into: &outage.isRepeated)
+    json.read("mayBeStarting", into: &outage.mayBeStarting)
+    outage.console = json.list("console").compactMap(\.string).map { $0 + "\n" }.joined()
+    return outage
   }
 }

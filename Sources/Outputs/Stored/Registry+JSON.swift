@@ -29,29 +29,26 @@ extension Registry {
         }
       }
       json.objects("notes", notes) { $0.member("text", $1.message) }
-      json.objects("conditions", conditions.storedStarts.sorted { $0.key < $1.key }) { json, one in
-        json.member("key", one.key)
-        json.member("sinceMs", one.value)
+      json.objects("conditions", byKey: conditions.storedStarts) { json, key, since in
+        json.member("key", key)
+        json.member("sinceMs", since)
       }
-      let all = Array(differences.open.values).sorted(
-        on: \.instance.subject.order, by: <)
-      json.objects("differences", all) { json, one in
-        json.instance(one.instance)
-        json.member("kind", one.split.kind)
-        json.member("affected", one.split.affected)
-        json.member("others", one.split.others)
-        json.member("sinceMs", one.began)
-        json.member("lasting", one.isLasting)
+      let all = Array(differences.open.values).sorted(on: \.instance.subject.order, by: <)
+      json.objects("differences", all) { json, difference in
+        json.instance(difference.instance)
+        json.member("kind", difference.split.kind)
+        json.member("affected", difference.split.affected)
+        json.member("others", difference.split.others)
+        json.member("sinceMs", difference.began)
+        json.member("lasting", difference.isLasting)
       }
       let instances = services.flatMap { service in
         addresses(of: service).map { ListDifferences.Instance(service: service, address: $0) }
       }
-      json.objects("instances", instances.sorted(on: \.subject.order, by: <)) {
-        json, instance in
-        let listings = members.map {
-          $0.answersSince == nil
-            ? Listing(state: .unknown, weight: nil)
-            : $0.lists[instance.service]?[instance.address] ?? .absent
+      json.objects("instances", instances.sorted(on: \.subject.order, by: <)) { json, instance in
+        let listings = members.map { member in
+          guard member.isAnswering else { return Listing(state: .unknown, weight: nil) }
+          return member.lists[instance.service]?[instance.address] ?? .absent
         }
         json.instance(instance)
         json.member("states", listings.map(\.state.rawValue))
@@ -63,7 +60,7 @@ extension Registry {
   /// A copy with only the lasting differences and conditions, which a restarted `follow` must not report again.
   package var lastingDifferences: Registry {
     var copy = Registry()
-    for one in differences.lasting { copy.differences.open[one.instance] = one }
+    for row in differences.lasting { copy.differences.open[row.instance] = row }
     copy.conditions.resumed = conditions.storedStarts
     return copy
   }
@@ -80,52 +77,59 @@ extension Registry {
   }
 
   private init(_ document: LazyJSONValue) throws(JSONError) {
-    let parts = try document.members([
+    let keys: [StaticString] = [
       "schema", "fromMs", "toMs", "zoneMinutes", "namespaces", "members", "failures", "differences",
       "instances", "doubts", "notes", "conditions",
-    ])
-    func part(_ index: Int) throws(JSONError) -> JSONValue { try need(parts[index]).value() }
-    try check(try part(0).string == Self.schema)
+    ]
+    let parts = Dictionary(firstOf: try document.presentMembers(keys))
+    func part(_ key: String) throws(JSONError) -> JSONValue { try need(parts[key]).value() }
+    // Files of earlier releases lack the keys after `instances`.
+    func laterList(_ key: String) throws(JSONError) -> [JSONValue] {
+      try parts[key]?.value().elements ?? []
+    }
+    try check(try part("schema").string == Self.schema)
     self.init()
-    zoneMinutes = Int(try need(try part(3).integer, in: -1_440...1_440))
-    span = Facts.Interval(from: try? part(1).time(), to: try? part(2).time())
-    let time = span.to ?? 0
-    setNamespaces(try part(4).strings(), at: time)
-    for one in try part(5).elements {
+    zoneMinutes = Int(try need(try part("zoneMinutes").integer(in: -1_440...1_440)))
+    span = Facts.Interval(
+      from: try? part("fromMs").milliseconds, to: try? part("toMs").milliseconds)
+    let time = span.end
+    setNamespaces(try part("namespaces").strings(), at: time)
+    for row in try part("members").elements {
       var member = Member(
-        address: try need(one["address"]?.string), version: one["version"]?.string)
-      (member.name, member.facts) = (one["name"]?.string, MemberFacts(one["facts"]))
+        address: try need(row["address"]?.string), version: row["version"]?.string)
+      member.name = row["name"]?.string
+      member.facts = MemberFacts(row["facts"])
       members.append(member)
     }
-    for one in try part(6).elements { failures.append(try one.failure()) }
-    // Files of earlier releases lack the keys after `instances`.
-    for one in try parts[9]?.value().elements ?? [] { doubts.append(try one.failure()) }
-    for one in try parts[10]?.value().elements ?? [] { notes.append(try need(one["text"]).text()) }
-    for one in try parts[11]?.value().elements ?? [] {
-      conditions.resumed[try need(one["key"]?.string)] = try need(one["sinceMs"]).time()
+    for row in try part("failures").elements { failures.append(try row.failure()) }
+    for row in try laterList("doubts") { doubts.append(try row.failure()) }
+    for row in try laterList("notes") { notes.append(try need(row["text"]).text()) }
+    for row in try laterList("conditions") {
+      conditions.resumed[try need(row["key"]?.string)] = try row.since()
     }
     for index in members.indices
     where !failures.contains(where: { $0.source == members[index].address }) {
       members[index].answersSince = time
     }
-    for one in try part(7).elements {
+    for row in try part("differences").elements {
       let split = ListDifferences.Split(
-        kind: try need(one["kind"]?.string.flatMap(ListDifferences.Split.Kind.init)),
-        affected: try need(one["affected"]).strings(), others: try need(one["others"]).strings())
-      let instance = try one.instance()
+        kind: try need(row["kind"]?.string.flatMap(ListDifferences.Split.Kind.init)),
+        affected: try need(row["affected"]).strings(), others: try need(row["others"]).strings())
+      let instance = try need(row.instance)
       differences.open[instance] = ListDifferences.Difference(
-        instance: instance, split: split, began: try need(one["sinceMs"]).time(),
-        isLasting: try need(one["lasting"]?.bool))
+        instance: instance, split: split, began: try row.since(),
+        isLasting: try need(row["lasting"]?.bool))
     }
-    for element in try need(parts[8]).elements() { try add(element.value()) }
+    for element in try need(parts["instances"]).elements() { try add(element.value()) }
     if !members.isEmpty { updateConditions(during: time...time) { _ in .max } }
   }
 
   private mutating func add(_ row: JSONValue) throws(JSONError) {
-    let (instance, states) = (try row.instance(), try need(row["states"]).strings())
+    let instance = try need(row.instance)
+    let states = try need(row["states"]).strings()
     let weights = try need(row["weights"]).elements
     try check(states.count == members.count && weights.count == members.count)
-    for index in members.indices where members[index].answersSince != nil {
+    for index in members.indices where members[index].isAnswering {
       let state = try need(ListingState(rawValue: states[index]))
       members[index].lists[instance.service, default: [:]][instance.address] = Listing(
         state: state, weight: weights[index].number)
@@ -142,12 +146,8 @@ private func need<Value>(_ value: Value?) throws(JSONError) -> Value {
   return value
 }
 
-private func need(_ value: Int64?, in range: ClosedRange<Int64>) throws(JSONError) -> Int64 {
-  try need(value.flatMap { range.contains($0) ? $0 : nil })
-}
-
 extension JSONValue {
-  fileprivate func time() throws(JSONError) -> Int64 { try need(integer, in: 0...1 << 43) }
+  fileprivate func since() throws(JSONError) -> Int64 { try need(self["sinceMs"]?.milliseconds) }
 
   fileprivate func text() throws(JSONError) -> Bilingual {
     Bilingual(en: try need(self["en"]?.string), zh: try need(self["zh"]?.string))
@@ -156,28 +156,10 @@ extension JSONValue {
   fileprivate func failure() throws(JSONError) -> Registry.Failure {
     Registry.Failure(
       source: try need(self["source"]?.string), reason: try need(self["reason"]).text(),
-      since: try need(self["sinceMs"]).time())
+      since: try since())
   }
 
   fileprivate func strings() throws(JSONError) -> [String] {
-    try elements.map { one throws(JSONError) in try need(one.string) }
-  }
-
-  fileprivate func instance() throws(JSONError) -> ListDifferences.Instance {
-    func text(_ key: String) throws(JSONError) -> String { try need(self[key]?.string) }
-    return ListDifferences.Instance(
-      service: .init(
-        namespace: try text("namespace"), group: try text("group"), name: try text("service")),
-      address: .init(ip: try text("ip"), port: Int(try need(self["port"]?.integer))))
-  }
-}
-
-extension JSONWriter {
-  fileprivate mutating func instance(_ instance: ListDifferences.Instance) {
-    member("namespace", instance.service.namespace)
-    member("group", instance.service.group)
-    member("service", instance.service.name)
-    member("ip", instance.address.ip)
-    member("port", instance.address.port)
+    try elements.map { element throws(JSONError) in try need(element.string) }
   }
 }

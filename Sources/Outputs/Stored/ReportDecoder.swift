@@ -26,10 +26,7 @@ package enum ReportDecoder {
   {
     do { return try read() } catch { throw .noJSON(error.description) }
   }
-}
 
-// Partial decoding for the summary of many clusters.
-extension ReportDecoder {
   /// Decodes only the parts of a report that the summary of many clusters needs.
   ///
   /// Operations, timelines, evidence and the texts of findings are skipped. Findings that cannot be tasks keep only id,
@@ -40,11 +37,12 @@ extension ReportDecoder {
       "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
       "unreadNodes", "sources", "findings", "shutdown", "failedCalls", "skipped", "responses",
     ]
-    let pieces = try parsed { () throws(JSONError) in try LazyJSONValue(bytes).members(keys) }
-    let schema = pieces[0]?.string
+    let pieces = try parsed { () throws(JSONError) in try LazyJSONValue(bytes).presentMembers(keys)
+    }
+    let schema = pieces.first { $0.0 == "schema" }?.1.string
     guard schema == JSONReport.schema else { throw .otherSchema(schema) }
     var members: [JSONValue.Member] = []
-    for case (let key, let piece?) in zip(keys.map(\.description), pieces) {
+    for (key, piece) in pieces {
       let value = try parsed { () throws(JSONError) in try outline(key, piece) }
       members.append(JSONValue.Member(key: key, value: value))
     }
@@ -71,10 +69,9 @@ extension ReportDecoder {
     let more: [StaticString] = [
       "verdict", "subject", "nodes", "interval", "healed", "title", "advice",
     ]
-    var values: [JSONValue] = []
-    for element in try piece.elements() {
-      let needsDetails = key == "findings" ? try mayBeTask(element) : false
-      values.append(try outline(element, needsDetails ? keys + more : keys))
+    let values = try piece.elements().map { element throws(JSONError) in
+      guard key == "findings", try mayBeTask(element) else { return try element.value(of: keys) }
+      return try element.value(of: keys + more)
     }
     return .array(values)
   }
@@ -82,19 +79,5 @@ extension ReportDecoder {
   private static func mayBeTask(_ finding: LazyJSONValue) throws(JSONError) -> Bool {
     let grade = try finding.members(["severity", "rule"]).map { $0?.string }
     return grade[0] == "warning" || grade[0] == "critical" || grade[1] == "logged-error"
-  }
-
-  /// Decodes only the given members of an object.
-  private static func outline(
-    _ piece: LazyJSONValue, _ keys: [StaticString]
-  ) throws(JSONError) -> JSONValue {
-    var members: [JSONValue.Member] = []
-    for (key, member) in zip(keys, try piece.members(keys)) {
-      guard let member else { continue }
-      let text = member.string
-      let value = if let text { JSONValue.string(text) } else { try member.value() }
-      members.append(JSONValue.Member(key: key.description, value: value))
-    }
-    return .object(members)
   }
 }

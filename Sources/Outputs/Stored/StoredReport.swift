@@ -40,12 +40,11 @@ package struct StoredReport {
   }
 
   private static func steps(_ value: JSONValue?) -> [Message] {
-    let lists = Dictionary(
-      uniqueKeysWithValues: Language.allCases.map {
-        ($0, value?[$0.rawValue]?.elements.compactMap(\.string) ?? [])
-      })
-    return (0..<lists.values.map(\.count).reduce(0, max)).map { index in
-      Bilingual { lists[$0]?.dropFirst(index).first ?? "" }.message
+    func steps(in language: Language) -> [String] {
+      value?.list(language.rawValue).compactMap(\.string) ?? []
+    }
+    return (0..<max(steps(in: .en).count, steps(in: .zh).count)).map { index in
+      Bilingual { steps(in: $0).dropFirst(index).first ?? "" }.message
     }
   }
 }
