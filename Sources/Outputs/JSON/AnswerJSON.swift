@@ -32,11 +32,11 @@ package enum AnswerJSON {
 
   private static func bytes(
     _ answer: ShortAnswer, _ summary: IncidentSummary?, _ wording: Wording,
-    _ records: [String: Facts.Evidence],
-    _ limits: SizeLimits
+    _ records: [String: Facts.Evidence], _ limits: SizeLimits
   ) -> [UInt8] {
     let words = wording.words
     func text(_ phrase: RichText) -> String { phrase.plainText.clipped(to: limits.text) }
+    func textIfAny(_ phrase: RichText) -> String? { phrase.isEmpty ? nil : text(phrase) }
     func entries(_ title: WordingAnswer) -> [ShortAnswer.Entry] {
       answer.parts.first { $0.title == title }?.entries ?? []
     }
@@ -48,25 +48,23 @@ package enum AnswerJSON {
       let cited = entry.evidence.prefix(limits.lines).compactMap { records[$0] }
       json.objects("proof", cited) { json, line in
         json.member("at", "\(words.text(line.file)):\(line.line)".clippedInside(to: limits.text))
-        json.member(
-          "logText",
-          String(words.text(line.text).prefix { !$0.isNewline }).clippedInside(to: limits.text / 2))
+        let firstLine = String(words.text(line.text).prefix { !$0.isNewline })
+        json.member("logText", firstLine.clippedInside(to: limits.text / 2))
       }
     }
     let tasks = entries(.leftToDo).map { (true, $0) } + entries(.toCheck).map { (false, $0) }
     // Where no log at all was read, the short answer leaves the reasons to stderr.
     let problems = wording.facts.nodes.isEmpty ? wording.facts.inputProblems : []
-    let unread =
-      (answer.scope + answer.caveats)
-      + problems.map { "\(words($0.source)): \(wording.localized($0.message))" as RichText }
+    let reasons = problems.map { words($0.source) + ": " + wording.localized($0.message) }
+    let unread = answer.scope + answer.caveats + reasons
     // Wrong listings come first, and failures before successes.
-    let happened = entries(.happened).sorted(on: { ($0.isWrongListing ? 1 : 0, $0.weight) }, by: >)
+    let happened = entries(.happened).sorted(on: \.weight, by: >).prioritizing(\.isWrongListing)
     let calls = wording.facts.failedCalls.compactMap(\.calls).sorted { $0.count > $1.count }
     return JSONWriter.document("nacoscope.answer/1", words.redactor, openDepth: 0) { json in
       json.member("notice", notice(words.language))
       json.member("state", answer.verdict.state)
       json.member("verdict", text(answer.verdict.headline))
-      json.member("incidents", answer.incidents.isEmpty ? nil : text(answer.incidents))
+      json.member("incidents", textIfAny(answer.incidents))
       json.member("incident", wording.incidents.first?.number)
       json.member("title", summary.map { text($0.title) })
       // The summary stays whole for longer than the other texts.
@@ -86,7 +84,7 @@ package enum AnswerJSON {
         json.member("risks", risks.map { text($0.paragraph(words)) })
       }
       json.member("notRead", unread.prefix(limits.others + 1).map(text))
-      json.member("closing", answer.closing.isEmpty ? nil : text(answer.closing))
+      json.member("closing", textIfAny(answer.closing))
       let more = [
         "tasks": tasks.count - limits.tasks, "causes": happened.count - limits.others,
         "notRead": unread.count - limits.others - 1, "failedCalls": calls.count - limits.others,

@@ -63,9 +63,7 @@ package struct ExplanationJSON {
       json.member("name", InputText(field.name))
       json.member("value", clean.value(field))
     }
-    json.objects("events", reading?.events ?? []) { json, event in
-      EventJSON.members(event, &json)
-    }
+    json.objects("events", reading?.events ?? []) { EventJSON.members($1, &$0) }
     json.member("routine", reading?.isRoutine ?? false)
     json.member("cut", reading?.isTruncated ?? false)
     json.member("frontMissing", reading?.isFrontMissing ?? false)
@@ -82,8 +80,8 @@ package struct ExplanationJSON {
     let fault = match.fault
     json.member("severity", "\(fault.severity)")
     for (name, text) in [("title", fault.title), ("cause", fault.cause), ("remedy", fault.remedy)] {
-      json.member(
-        name, Redactor.verbatim.both(match.message(text, clean, isAdvice: name == "remedy")))
+      let message = match.message(text, clean, isAdvice: name == "remedy")
+      json.member(name, Redactor.verbatim.both(message))
     }
     json.member("fixed", fault.fixed.isEmpty ? nil : fault.fixed)
   }

@@ -51,7 +51,7 @@ extension JSONWriter {
     member("via", operation.via)
     member("status", operation.status)
     if let weight = operation.weight {
-      object("weight", weight) { json, weight in
+      object("weight") { json in
         json.member("from", weight.from)
         json.member("to", weight.to)
       }
@@ -81,7 +81,7 @@ extension JSONWriter {
       json.member("high", delay.high)
     }
     if let lag = effect.lag {
-      object("lag", lag) { json, lag in
+      object("lag") { json in
         json.member("ms", lag.milliseconds)
         json.member("over", lag.isOver)
         json.member("certain", lag.isCertain)
@@ -128,9 +128,9 @@ extension JSONWriter {
     member("evidence", finding.evidence)
     member("references", finding.references)
     if !finding.instances.isEmpty {
-      objects("instances", finding.instances) { json, one in
-        json.member("subject", one.subject)
-        json.member("interval", one.period)
+      objects("instances", finding.instances) { json, instance in
+        json.member("subject", instance.subject)
+        json.member("interval", instance.period)
       }
       objects("emptyServices", finding.emptyServices) { $0.subject($1) }
     }
@@ -169,76 +169,76 @@ extension JSONWriter {
     member("evidence", row.evidence)
   }
 
-  mutating func nodeProblem(_ one: Facts.NodeProblem) {
-    member("id", one.id)
-    member("kind", one.kind)
-    member("nodes", one.nodes)
-    member("interval", one.interval)
-    member("over", one.isOver)
-    if let time = one.repairedAt { member("repaired", at: time) }
-    member("verdict", one.verdict)
-    if let cause = one.cause { member("cause", cause.rawValue) }
-    if !one.candidates.isEmpty { member("candidates", one.candidates.map(\.rawValue)) }
-    if !one.reach.isEmpty {
-      objects("reach", one.reach) { json, link in
+  mutating func nodeProblem(_ problem: Facts.NodeProblem) {
+    member("id", problem.id)
+    member("kind", problem.kind)
+    member("nodes", problem.nodes)
+    member("interval", problem.interval)
+    member("over", problem.isOver)
+    if let time = problem.repairedAt { member("repaired", at: time) }
+    member("verdict", problem.verdict)
+    if let cause = problem.cause { member("cause", cause.rawValue) }
+    if !problem.candidates.isEmpty { member("candidates", problem.candidates.map(\.rawValue)) }
+    if !problem.reach.isEmpty {
+      objects("reach", problem.reach) { json, link in
         json.member("from", link.from)
         json.member("to", link.to)
         json.member("distro", link.distro.rawValue)
         json.member("raft", link.raft.rawValue)
       }
     }
-    members(one.texts)
-    member("evidence", one.evidence)
-    objects("lacking", one.missingInstances) { json, lack in
+    members(problem.texts)
+    member("evidence", problem.evidence)
+    objects("lacking", problem.missingInstances) { json, lack in
       json.member("nodes", lack.nodes)
       json.member("subject", lack.subject)
     }
-    member("findings", one.findings)
+    member("findings", problem.findings)
   }
 
-  mutating func unresolvedIssue(_ one: Facts.UnresolvedIssue) {
-    member("kind", one.kind)
-    member("reason", one.reason)
-    member("certain", one.isCertain)
-    if one.verdict != .proved { member("verdict", one.verdict) }
-    member("subject", one.subject)
-    member("nodes", one.nodes)
-    member("since", at: one.since)
-    member("operation", one.operation)
-    if let cause = one.cause { member("cause", cause) }
-    member("text", one.text)
-    member(advice: one.advice)
-    member("command", one.command)
-    member("evidence", one.evidence)
+  mutating func unresolvedIssue(_ issue: Facts.UnresolvedIssue) {
+    member("kind", issue.kind)
+    member("reason", issue.reason)
+    member("certain", issue.isCertain)
+    if issue.verdict != .proved { member("verdict", issue.verdict) }
+    member("subject", issue.subject)
+    member("nodes", issue.nodes)
+    member("since", at: issue.since)
+    member("operation", issue.operation)
+    if let cause = issue.cause { member("cause", cause) }
+    member("text", issue.text)
+    member(advice: issue.advice)
+    member("command", issue.command)
+    member("evidence", issue.evidence)
   }
 
   mutating func task(_ task: Diagnosis.Task, of facts: Facts) {
-    let one = task.asFinding(among: facts.findings)
-    member("kind", one.rule)
+    let finding = task.asFinding(among: facts.findings)
+    member("kind", finding.rule)
     member("certain", task.isCertain)
-    member("of", one.id.isEmpty ? nil : one.id)
-    member("subject", one.subject)
-    member("nodes", one.nodes.affected)
-    member("since", at: one.interval.from)
-    member("text", one.title)
-    member(advice: one.advice)
+    member("of", finding.id.isEmpty ? nil : finding.id)
+    member("subject", finding.subject)
+    member("nodes", finding.nodes.affected)
+    member("since", at: finding.interval.from)
+    member("text", finding.title)
+    member(advice: finding.advice)
     member("command", task.command)
-    member("evidence", one.evidence)
+    member("evidence", finding.evidence)
   }
 
-  mutating func timeline(_ one: Facts.Timeline) {
-    member("subject", one.subject)
-    object("nodes", one.nodes) { json, rows in
+  mutating func timeline(_ timeline: Facts.Timeline) {
+    member("subject", timeline.subject)
+    object("nodes", timeline.nodes) { json, rows in
       for row in rows { json.objects(json.redactor(row.node), row.listed) { $0.period($1) } }
     }
-    guard !one.consumers.isEmpty else { return }
-    let listed = Array(one.consumers.prefix(Facts.Timeline.maxListedConsumers))
+    guard !timeline.consumers.isEmpty else { return }
+    let listed = Array(timeline.consumers.prefix(Facts.Timeline.maxListedConsumers))
     objects("consumers", listed) { json, consumer in
       json.member("name", consumer.name)
       json.objects("periods", consumer.periods) { $0.period($1) }
       json.member("failedCalls", consumer.failedCalls.compactMap(TimeFormatter.rfc3339))
     }
-    member("moreConsumers", one.consumers.count - listed.count)
+    member("moreConsumers", timeline.consumers.count - listed.count)
   }
 
   private mutating func period(_ stretch: Facts.Timeline.VisibilityPeriod) {

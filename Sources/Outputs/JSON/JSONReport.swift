@@ -22,13 +22,19 @@ package enum JSONReport {
     _ diagnosis: Diagnosis, _ options: RenderOptions = RenderOptions(), to write: ([UInt8]) -> Bool
   ) {
     var writer = JSONWriter(Redactor(options), openDepth: 2)
-    writer.document(diagnosis, write)
+    try? writer.document(diagnosis) { bytes throws(Refused) in
+      guard write(bytes) else { throw Refused() }
+    }
   }
 }
 
+/// The receiver of a report wants no more of it.
+private struct Refused: Error {}
+
 extension JSONWriter {
-  /// Writes the report in chunks, and stops early when `write` returns false.
-  fileprivate mutating func document(_ diagnosis: Diagnosis, _ write: ([UInt8]) -> Bool) {
+  fileprivate typealias Receiver = ([UInt8]) throws(Refused) -> Void
+
+  fileprivate mutating func document(_ diagnosis: Diagnosis, _ write: Receiver) throws(Refused) {
     let facts = diagnosis.facts
     beginObject()
     member("schema", JSONReport.schema)
@@ -41,26 +47,20 @@ extension JSONWriter {
     member("span", facts.span)
     objects("nodes", facts.nodes) { $0.node($1) }
     objects("members", facts.members) { $0.member($1) }
-    let reasons = facts.knownReasons
+    let known = facts.knownReasons
     let causes = CauseReasons(isStandalone: facts.isStandalone)
     let incidents = FindingGroup.all(in: diagnosis)
     let rows = incidents.flatMap { group in
       group.incident.wrongListings.map { (row: $0, incident: group.id) }
-    }
-    guard streamArray("operations", facts.operations, write, { $0.operation($1, causes) }) else {
-      return
-    }
+    }.sorted(on: \.row.from, by: <)
+    try stream("operations", facts.operations, to: write) { $0.operation($1, causes) }
     counts("uncited", pairs: facts.uncited.map { ($0.rawValue, $1) })
-    guard
-      streamArray(
-        "findings", facts.findings, write, { $0.finding($1, known: reasons[$1.id], causes) }),
-      streamArray(
-        "incidents", incidents, write, { $0.incident($1) }),
-      streamArray(
-        "wrongListings", rows.sorted(on: \.row.from, by: <), write,
-        { $0.wrongListing($1.row, in: $1.incident) }),
-      streamArray("failedCalls", facts.failedCalls, write, { $0.failedCalls(of: $1) })
-    else { return }
+    try stream("findings", facts.findings, to: write) {
+      $0.finding($1, known: known[$1.id], causes)
+    }
+    try stream("incidents", incidents, to: write) { $0.incident($1) }
+    try stream("wrongListings", rows, to: write) { $0.wrongListing($1.row, in: $1.incident) }
+    try stream("failedCalls", facts.failedCalls, to: write) { $0.failedCalls(of: $1) }
     objects("disturbances", facts.nodeProblems) { json, problem in
       json.nodeProblem(problem)
       json.member("incidentNumber", diagnosis.numbers[id: problem.id])
@@ -117,48 +117,42 @@ extension JSONWriter {
     counts("cut", facts.omittedCounts)
     key("evidence")
     beginObject()
-    for start in stride(from: 0, to: facts.evidence.count, by: JSONWriter.readBatchSize) {
-      let end = min(start + JSONWriter.readBatchSize, facts.evidence.count)
-      let isTaken = writeInBatches(facts.evidence.read(indices: Array(start..<end)), write) {
-        json, evidence in json.object(evidence.id, evidence) { $0.evidence($1) }
+    for start in stride(from: 0, to: facts.evidence.count, by: Self.readBatchSize) {
+      let end = min(start + Self.readBatchSize, facts.evidence.count)
+      try inBatches(facts.evidence.read(indices: Array(start..<end)), to: write) { json, line in
+        json.object(line.id, line) { $0.evidence($1) }
       }
-      guard isTaken else { return }
     }
     endObject()
     endObject()
     endLine()
-    _ = write(drain())
+    try write(drain())
   }
 
   /// The number of cited records loaded per batch; each batch decompresses files from their start.
   private static let readBatchSize = 20_000
-
   /// The number of list elements written per batch.
   private static let writeBatchSize = 500
 
-  private mutating func streamArray<Element>(
-    _ name: String, _ all: [Element], _ write: ([UInt8]) -> Bool,
-    _ body: (inout JSONWriter, Element) -> Void
-  ) -> Bool {
+  private mutating func stream<Element>(
+    _ name: String, _ all: [Element], to write: Receiver, _ body: (inout Self, Element) -> Void
+  ) throws(Refused) {
     key(name)
     beginArray()
-    let isWhole = writeInBatches(all, write) { json, element in
+    try inBatches(all, to: write) { json, element in
       json.beginObject()
       body(&json, element)
       json.endObject()
     }
     endArray()
-    return isWhole
   }
 
-  private mutating func writeInBatches<Element>(
-    _ all: [Element], _ write: ([UInt8]) -> Bool,
-    _ body: (inout JSONWriter, Element) -> Void
-  ) -> Bool {
-    for start in stride(from: 0, to: all.count, by: JSONWriter.writeBatchSize) {
-      for element in all[start...].prefix(JSONWriter.writeBatchSize) { body(&self, element) }
-      guard write(drain()) else { return false }
+  private mutating func inBatches<Element>(
+    _ all: [Element], to write: Receiver, _ body: (inout Self, Element) -> Void
+  ) throws(Refused) {
+    for start in stride(from: 0, to: all.count, by: Self.writeBatchSize) {
+      for element in all[start...].prefix(Self.writeBatchSize) { body(&self, element) }
+      try write(drain())
     }
-    return true
   }
 }

@@ -57,7 +57,6 @@ package struct JSONWriter {
   package mutating func number(_ value: Double) { literal(value.isFinite ? String(value) : "null") }
 
   package mutating func bool(_ value: Bool) { literal(value ? "true" : "false") }
-
   package mutating func null() { literal("null") }
 
   /// Returns and clears the buffered output, for documents too large to hold in memory.

@@ -31,19 +31,12 @@ package enum EventJSON {
 /// Encodes one object per change for `nacoscope follow --format jsonl` (schema/nacoscope.change-1.schema.json).
 package enum FindingChangeJSON {
   /// Encodes a change of a finding as one line of JSON, ending with a newline.
-  /// - Parameters:
-  ///   - finding: the finding to report.
-  ///   - texts: its title, text and advice.
-  ///   - change: how the finding changed.
-  ///   - evidence: the records it cites, best first.
-  ///   - summary: the summary of the finding's incident, if it has one.
-  ///   - options: redaction and mask; the output always has both languages.
-  /// - Returns: a JSON object.
+  ///
+  /// `evidence` is best first, and `summary` is that of the incident. The output always has both languages.
   /// - Complexity: O(size of the texts)
   package static func line(
     _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange,
-    _ evidence: [Facts.Evidence],
-    summary: AlertSummary?, _ options: RenderOptions = RenderOptions()
+    _ evidence: [Facts.Evidence], summary: AlertSummary?, _ options: RenderOptions = RenderOptions()
   ) -> String {
     let bytes = JSONWriter.document("nacoscope.change/1", Redactor(options), openDepth: 0) { json in
       json.member("change", change)

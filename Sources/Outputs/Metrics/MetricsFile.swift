@@ -14,7 +14,11 @@ struct MetricsFile {
     case sum, highest, lowest
 
     func callAsFunction(_ a: Double, _ b: Double) -> Double {
-      self == .sum ? a + b : self == .highest ? max(a, b) : min(a, b)
+      switch self {
+      case .sum: a + b
+      case .highest: max(a, b)
+      case .lowest: min(a, b)
+      }
     }
   }
 
@@ -25,14 +29,10 @@ struct MetricsFile {
   /// The labels with a few fixed values, which stay when series are merged because alerts select by them.
   private static let fixedLabels: Set = ["severity", "healed", "metric"]
 
-  private let cluster: InputText?
-  private let redactor: Redactor
-  private var body = ""
-  private var omitted: [Row] = []
-
-  init(cluster: InputText?, _ redactor: Redactor) {
-    (self.cluster, self.redactor) = (cluster, redactor)
-  }
+  let cluster: InputText?
+  let redactor: Redactor
+  private(set) var body = ""
+  private(set) var omitted: [Row] = []
 
   /// All metrics, followed by the numbers of series that were over the limit.
   var text: String {

@@ -15,8 +15,8 @@ package enum MetricsReport {
     let diagnosis = whole.withoutKnown
     let facts = diagnosis.facts
     // Not the wall clock: with a wrong time zone, nothing would ever be recent.
-    let end = (facts.span.to ?? 0) + options.silenceMs
-    var file = MetricsFile(cluster: facts.cluster, Redactor(options))
+    let end = facts.span.end + options.silenceMs
+    var file = MetricsFile(cluster: facts.cluster, redactor: Redactor(options))
     addProblems(of: diagnosis, to: &file)
     file.add(
       "known",
@@ -35,15 +35,20 @@ package enum MetricsReport {
 
   private static func seconds(_ milliseconds: Int64) -> Double { Double(milliseconds) / 1_000 }
 
+  /// A series in seconds for each node that has a value in ms.
+  private static func durations(of nodes: [Facts.Node], _ value: (Facts.Node) -> Int64?) -> [Row] {
+    nodes.compactMap { node in value(node).map { ([node.id], seconds($0)) } }
+  }
+
   private static func addProblems(of diagnosis: Diagnosis, to file: inout MetricsFile) {
     let facts = diagnosis.facts
     file.add(
       "findings", "Findings in the report, by rule, severity, nodes and whether they are over.",
       ["rule", "severity", "nodes", "healed"],
-      facts.findings.map { one -> Row in
-        let nodes = one.nodes.affected.joined(separator: ",")
-        let healed = InputText(one.healed?.description ?? "")
-        return ([InputText(one.rule), InputText(one.severity.rawValue), nodes, healed], 1)
+      facts.findings.map { finding -> Row in
+        let nodes = finding.nodes.affected.joined(separator: ",")
+        let healed = InputText(finding.healed?.description ?? "")
+        return ([InputText(finding.rule), InputText(finding.severity.rawValue), nodes, healed], 1)
       })
     file.add(
       "wrong_listings",
@@ -61,25 +66,25 @@ package enum MetricsReport {
     file.add("open", "Tasks: what is left to do or to check.", Double(tasks.count))
     file.add(
       "tasks", "Open tasks by severity.", ["severity"],
-      Severity.allCases.map { one in
-        ([InputText(one.rawValue)], Double(tasks.count { $0 == one }))
+      Severity.allCases.map { level in
+        ([InputText(level.rawValue)], Double(tasks.count { $0 == level }))
       })
   }
 
   private static func addInstances(of facts: Facts, to file: inout MetricsFile) {
-    var (listed, disputed): ([Row], [Row]) = ([], [])
-    for one in facts.instanceCounts?.services ?? [] {
-      let name = [one.subject.namespace, one.subject.group, one.subject.service].map { $0 ?? "" }
-      listed += one.listed.map { (name + [$0.node], Double($0.count)) }
-      disputed.append((name, Double(one.disputed)))
+    let services = facts.instanceCounts?.services ?? []
+    func name(_ subject: Facts.Subject) -> [InputText] {
+      [subject.namespace, subject.group, subject.service].map { $0 ?? "" }
     }
     let labels = ["namespace", "group", "service"]
     file.add(
-      "instances", "Instances that a node lists to consumers.", labels + ["node"], listed,
+      "instances", "Instances that a node lists to consumers.", labels + ["node"],
+      services.flatMap { row in row.listed.map { (name(row.subject) + [$0.node], Double($0.count)) }
+      },
       merge: .lowest)
     file.add(
       "disagreeing_instances", "Instances that one node lists and another does not.", labels,
-      disputed)
+      services.map { (name($0.subject), Double($0.disputed)) })
   }
 
   private static func addMembers(of facts: Facts, to file: inout MetricsFile) {
@@ -102,14 +107,12 @@ package enum MetricsReport {
       rows(\.connectionCount))
     file.add(
       "member_stall_seconds", "Longest stall of the last 15 minutes; 0 if none lasted a second.",
-      ["node"],
-      facts.nodes.compactMap { node in node.longestRecentStallMs.map { ([node.id], seconds($0)) }
-      },
-      merge: .highest)
+      ["node"], durations(of: facts.nodes, \.longestRecentStallMs), merge: .highest)
   }
 
   private static func addSync(of facts: Facts, since: Int64, to file: inout MetricsFile) {
-    var (delays, failures): ([Row], [Row]) = ([], [])
+    var delays: [Row] = []
+    var failures: [Row] = []
     for link in facts.sync {
       let recent = link.degradations.filter { $0.to >= since }
       let delayMs = recent.map(\.slowestMs).reduce(Int64(link.usualMs), max)
@@ -126,19 +129,19 @@ package enum MetricsReport {
     let lags = Dictionary(firstOf: facts.visibilityDelays.map { ($0.node, $0.pending) })
     file.add(
       "sync_lag_seconds", "How long a node has lacked an offline or removal; 0 if it lacks none.",
-      ["node"], facts.nodes.map { ([$0.id], seconds(lags[$0.id]??.milliseconds ?? 0)) },
-      merge: .highest)
+      ["node"], durations(of: facts.nodes) { lags[$0.id]??.milliseconds ?? 0 }, merge: .highest)
   }
 
   private static func addFailedCalls(of facts: Facts, since: Int64, to file: inout MetricsFile) {
-    let outages = facts.findings.compactMap(\.calls)
+    let outages = facts.findings.compactMap(\.calls).map {
+      (labels: [$0.consumer, $0.service ?? ""], calls: $0)
+    }
     file.add(
       "failed_calls", "Failed calls in the period of the report.", ["consumer", "service"],
-      outages.map { ([$0.consumer, $0.service ?? ""], Double($0.count)) })
+      outages.map { ($0, Double($1.count)) })
     file.add(
       "recent_failed_calls", "Failed calls of the outages that had one in the last five minutes.",
-      ["consumer", "service"],
-      outages.map { ([$0.consumer, $0.service ?? ""], $0.last >= since ? Double($0.count) : 0) })
+      ["consumer", "service"], outages.map { ($0, $1.last >= since ? Double($1.count) : 0) })
   }
 
   private static func addInput(of facts: Facts, now: Int64, to file: inout MetricsFile) {
@@ -154,9 +157,7 @@ package enum MetricsReport {
       merge: .lowest)
     file.add(
       "newest_line_age_seconds", "Age of a node's newest line when this file was written.",
-      ["node"],
-      facts.nodes.compactMap { node in node.newest.map { ([node.id], seconds(now - $0)) } },
-      merge: .highest)
+      ["node"], durations(of: facts.nodes) { $0.newest.map { now - $0 } }, merge: .highest)
     file.add(
       "late_records", "Records that came later than findings wait for.", ["node", "file"],
       facts.late.map { ([$0.node, $0.file], Double($0.count)) })

@@ -19,19 +19,15 @@ private struct EvidenceCheckFormatter {
   private static let maxItems = 40
 
   func blocks() -> [DocumentBlock] {
-    var blocks: [DocumentBlock] = [.paragraph(.strong(answer()))]
-    guard !verification.rows.isEmpty else { return blocks }
+    let verdict = DocumentBlock.paragraph(.strong(answer()))
+    guard !verification.rows.isEmpty else { return [verdict] }
     let places = verification.places.map(words.code).joined(separator: words.listComma)
-    blocks.append(
-      .paragraph(
-        places.isEmpty
-          ? words(WordingReview.openedNothing) : words(WordingReview.opened(places: places))))
-    let moved = verification.count(.moved)
-    if moved > 0 {
-      blocks.append(.paragraph(words(WordingReview.areMoved(count: moved))))
+    var notes: [WordingReview] = [places.isEmpty ? .openedNothing : .opened(places: places)]
+    if case let moved = verification.count(.moved), moved > 0 {
+      notes.append(.areMoved(count: moved))
     }
-    if verification.count(.gone) > 0 { blocks.append(.paragraph(words(WordingReview.root))) }
-    return blocks + files() + changed()
+    if verification.count(.gone) > 0 { notes.append(.root) }
+    return [verdict] + notes.map { .paragraph(words($0)) } + files() + changed()
   }
 
   /// A sentence that counts the verified, changed, missing and unchecked lines.
@@ -44,28 +40,23 @@ private struct EvidenceCheckFormatter {
       (WordingReview.areChanged, .changed), (WordingReview.areGone, .gone),
       (WordingReview.areUnchecked, .unchecked),
     ]
-    let parts = others.compactMap { entry, state -> RichText? in
-      let count = verification.count(state)
-      return count > 0 ? words(entry(count)) : nil
+    var parts = [WordingReview.someHold(count: count, held: held)]
+    for (entry, state) in others where verification.count(state) > 0 {
+      parts.append(entry(verification.count(state)))
     }
-    let first = words(WordingReview.someHold(count: count, held: held))
-    return ([first] + parts).joined(separator: words.comma) + words.stop
+    return parts.map { words($0) }.joined(separator: words.comma) + words.stop
   }
 
   /// A table with one row per file, those with the most unverified lines first.
   private func files() -> [DocumentBlock] {
     let states = EvidenceVerification.LineStatus.allCases.filter { verification.count($0) > 0 }
     let byFile = Dictionary(grouping: verification.rows) { words.text($0.file) }
-    let lost: [String: Int] = byFile.mapValues {
-      $0.count { $0.state != .holds && $0.state != .moved }
-    }
-    let order = lost.sorted { a, b in a.value != b.value ? a.value > b.value : a.key < b.key }
-    let rows = order.prefix(EvidenceCheckFormatter.maxItems).map { file, _ -> [RichText] in
-      let cells = states.map { state -> RichText in
-        let count = byFile[file, default: []].count { $0.state == state }
-        return count > 0 ? "\(count)" : RichText()
-      }
-      return [RichText.code(file)] + cells
+    let order = Array(byFile).sorted(
+      on: { file, lines in (-lines.count { $0.state != .holds && $0.state != .moved }, file) },
+      by: <)
+    let rows = order.prefix(Self.maxItems).map { file, lines -> [RichText] in
+      let counts = states.map { state in lines.count { $0.state == state } }
+      return [.code(file)] + counts.map { $0 > 0 ? "\($0)" : RichText() }
     }
     let head = [words(WordingHeading.file)] + states.map { words($0) }
     return [.table(Table(head: head, rows: rows))] + words.omittedNote(byFile.count - rows.count)
@@ -76,17 +67,14 @@ private struct EvidenceCheckFormatter {
       "\(row.id) \(words(row.file)):\(row.line) \(RichText.code(words.text(row.text).clipped(to: 200)))"
         as RichText
     }
-    return words.list(words(WordingReview.changedLines), lines, EvidenceCheckFormatter.maxItems)
+    return words.list(words(WordingReview.changedLines), lines, Self.maxItems)
   }
 
   /// Encodes the verification as `nacoscope.verify/1`.
   func json() -> [UInt8] {
     JSONWriter.document("nacoscope.verify/1", words.redactor) { json in
       json.member("places", verification.places)
-      let counts = EvidenceVerification.LineStatus.allCases.map {
-        ($0.rawValue, verification.count($0))
-      }
-      json.counts("counts", pairs: counts)
+      json.counts(verification.count)
       json.objects("lines", verification.rows) { json, row in
         json.member("id", row.id)
         json.member("file", row.file)

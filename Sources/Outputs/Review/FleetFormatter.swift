@@ -26,6 +26,8 @@ extension ReviewDocument {
   }
 }
 
+private typealias Cluster = FleetSummary.ClusterSummary
+
 /// Formats the summary of many clusters as document blocks, a page and JSON.
 private struct FleetFormatter {
   let fleet: FleetSummary
@@ -35,17 +37,15 @@ private struct FleetFormatter {
   /// The maximum number of entries per list.
   private static let maxItems = 20
   /// The maximum number of cluster names listed before the rest is only counted.
-  private static let names = 5
+  private static let maxNames = 5
   /// The minimum number of clusters with the same tasks that are merged into one entry.
   private static let minGroupSize = 4
 
   func blocks() -> [DocumentBlock] {
-    let span =
-      if let from = fleet.span.from, let to = fleet.span.to {
-        "\(wording.clock.minutes(from, to)) \(wording.clock.zone ?? "")" as RichText
-      } else {
-        "–" as RichText
-      }
+    var span: RichText = "–"
+    if let from = fleet.span.from, let to = fleet.span.to {
+      span = "\(wording.clock.minutes(from, to)) \(wording.clock.zone ?? "")"
+    }
     let compared = words(WordingFleet.compared(all: fleet.clusters.count, span: span))
     return [.paragraph(.strong(words(answer))), .paragraph(compared)]
       + list(.leftToDo, leftToDo()) + sharedProblems() + list(.others, others()) + unread()
@@ -53,22 +53,19 @@ private struct FleetFormatter {
 
   /// Lays out the HTML page, with tasks as cards and a table of all clusters.
   func arrange(_ page: inout HTMLPage, pages: [[String]?]) {
-    let cards = fleet.clusters.filter { $0.state == .leftToDo }.prefix(FleetFormatter.maxItems).map
-    {
-      one in
-      HTMLPage.TaskCard(
-        says: .strong(words(one.name)),
-        items: one.tasks.filter(\.isUrgent).map {
-          HTMLPage.CardItem(name: describe($0), command: $0.command.map { words.text($0) })
-        },
-        leftOut: one.taskCount - one.tasks.count)
+    let cards = urgentClusters.prefix(Self.maxItems).map { cluster in
+      let items = cluster.urgentTasks.map { task in
+        HTMLPage.CardItem(name: describe(task), command: task.command.map { words.text($0) })
+      }
+      return HTMLPage.TaskCard(
+        says: .strong(words(cluster.name)), items: items, leftOut: cluster.omittedTaskCount)
     }
-    let rows = fleet.clusters.map { one -> [RichText] in
-      let task = one.tasks.first
+    let rows = fleet.clusters.map { cluster -> [RichText] in
+      let task = cluster.tasks.first
+      let (word, tone) = cluster.state.appearance
       return [
-        words(one.name), .toned(words(one.state.appearance.word), one.state.appearance.tone),
-        task.flatMap(since) ?? RichText(),
-        wording.localized(task?.text ?? one.missing?.first ?? .init()),
+        words(cluster.name), .toned(words(word), tone), task.flatMap(since) ?? RichText(),
+        wording.localized(task?.text ?? cluster.missing?.first ?? .init()),
       ]
     }
     let head: [WordingPage] = [.cluster, .state, .since, .problem]
@@ -77,52 +74,47 @@ private struct FleetFormatter {
     page.tone = fleet.clusters.first?.state.appearance.tone
     if page.tone == .shown, !fleet.unread.isEmpty { page.tone = nil }
     page.filter = WordingPage.filterClusters.message
-    let all = fleet.count(.leftToDo)
-    let share: RichText = all > cards.count ? " (\(cards.count) / \(all))" : ""
-    page.sections = [
-      HTMLPage.Section(
-        title: words(WordingFleet.leftToDo) + share, content: .cards(cards, .critical)),
-      HTMLPage.Section(
-        title: words(WordingPage.clusters), content: .blocks(rows.isEmpty ? [] : [.table(table)])),
-    ]
-    page.sections.insert(contentsOf: HTMLPage.sections(sharedProblems()), at: 1)
+    var title = words(WordingFleet.leftToDo)
+    if urgentClusters.count > cards.count { title += " (\(cards.count) / \(urgentClusters.count))" }
+    page.sections = [.init(title: title, content: .cards(cards, .critical))]
+    page.sections += HTMLPage.sections(sharedProblems())
+    if !rows.isEmpty {
+      page.sections.append(
+        .init(title: words(WordingPage.clusters), content: .blocks([.table(table)])))
+    }
     page.sections += HTMLPage.sections(unread())
   }
 
-  private func sharedProblems() -> [DocumentBlock] {
-    list(.together, fleet.events.map { describe($0) })
-  }
+  private var urgentClusters: [Cluster] { fleet.clusters.filter { $0.state == .leftToDo } }
+
+  private func sharedProblems() -> [DocumentBlock] { list(.together, fleet.events.map(describe)) }
 
   private func unread() -> [DocumentBlock] {
-    list(.missing, fleet.clusters.compactMap { missing($0) })
-      + list(
-        .unread,
-        fleet.unread.map { "\(words.code($0.source)) \(wording.localized($0.message))" })
+    let reports = fleet.unread.map { words.code($0.source) + " " + wording.localized($0.message) }
+    return list(.missing, fleet.clusters.compactMap(missing)) + list(.unread, reports)
   }
 
   private func list(_ title: WordingFleet, _ items: [RichText]) -> [DocumentBlock] {
-    words.list(words(title), items, FleetFormatter.maxItems)
+    words.list(words(title), items, Self.maxItems)
   }
 
   private var answer: WordingFleet {
-    let (all, count) = (fleet.clusters.count, fleet.count(.leftToDo))
-    if count == 0, case let unread = fleet.unreadClusterCount, unread > 0 {
-      return .nothingRead(all: all, count: unread)
-    }
-    return all == 0 ? .noReport : count > 0 ? .needed(all: all, count: count) : .notNeeded(all: all)
+    let all = fleet.clusters.count
+    guard all > 0 else { return .noReport }
+    if !urgentClusters.isEmpty { return .needed(all: all, count: urgentClusters.count) }
+    let unread = fleet.unreadClusterCount
+    return unread > 0 ? .nothingRead(all: all, count: unread) : .notNeeded(all: all)
   }
 
   /// One entry per cluster with tasks; many clusters with the same tasks and no commands share an entry.
   private func leftToDo() -> [RichText] {
-    let clusters = fleet.clusters.filter { $0.state == .leftToDo }
-    let groups = Dictionary(grouping: clusters) { $0.sameToDo ?? "" }
+    let groups = Dictionary(grouping: urgentClusters, by: \.sameToDo)
     var met: Set<String> = []
-    return clusters.compactMap { cluster in
-      guard let same = cluster.sameToDo, let group = groups[same],
-        group.count >= FleetFormatter.minGroupSize
+    return urgentClusters.compactMap { cluster in
+      guard let same = cluster.sameToDo, let group = groups[same], group.count >= Self.minGroupSize
       else {
         let tone = cluster.tasks.first.flatMap { SemanticColor($0.severity) }
-        return "\(RichText.toned(.strong(words(cluster.name)), tone)) \(describe(cluster))"
+        return .toned(.strong(words(cluster.name)), tone) + " " + describe(cluster)
       }
       guard met.insert(same).inserted else { return nil }
       return words(
@@ -132,21 +124,22 @@ private struct FleetFormatter {
     }
   }
 
-  private func describe(_ cluster: FleetSummary.ClusterSummary) -> RichText {
-    let tasks = cluster.tasks.filter(\.isUrgent).map { task in
-      [describe(task), task.command.map(words.code) ?? RichText()].joined(separator: " ")
+  private func describe(_ cluster: Cluster) -> RichText {
+    let tasks = cluster.urgentTasks.map { task in
+      [describe(task), task.command.map(words.code)].compactMap(\.self).joined(separator: " ")
     }
-    let all = tasks.joined(separator: " · ")
-    let rest = cluster.taskCount - cluster.tasks.count
-    return rest > 0 ? "\(all) \(words(WordingAnswer.more(count: rest)))" : all
+    return tasks.joined(separator: " · ") + more(cluster.omittedTaskCount)
+  }
+
+  private func more(_ count: Int) -> RichText {
+    count > 0 ? " " + words(WordingAnswer.more(count: count)) : ""
   }
 
   /// Describes a task: its start time, the problem and the advice.
   private func describe(_ task: FleetSummary.ClusterTask) -> RichText {
-    let title = wording.asSentence(
-      wording.localized(task.text) + wording.similarSuffix(task.count - 1))
-    let says = [title, wording.asSentence(wording.localized(task.advice))].joined(
-      separator: words.gap)
+    let title = wording.localized(task.text) + wording.similarSuffix(task.count - 1)
+    let sentences = [title, wording.localized(task.advice)].map { wording.asSentence($0) }
+    let says = sentences.joined(separator: words.gap)
     guard let time = since(task) else { return says }
     return words(WordingNote.opened(time: time)) + words.colon + says
   }
@@ -172,34 +165,26 @@ private struct FleetFormatter {
   }
 
   private func others() -> [RichText] {
-    let unread = fleet.clusters.filter { $0.isUnread && $0.state != .leftToDo }.map(\.name)
-    let unknown = words(WordingFleet.unknown(count: unread.count, names: names(unread)))
-    return (unread.isEmpty ? [] : [unknown]) + readClusters()
-  }
-
-  private func readClusters() -> [RichText] {
-    FleetSummary.ClusterHealth.allCases.compactMap { state in
-      let all = fleet.clusters.filter { $0.state == state && !$0.isUnread }.map(\.name)
-      guard !all.isEmpty else { return nil }
-      return switch state {
-      case .leftToDo: nil
-      case .toCheck: words(WordingFleet.toCheck(count: all.count, names: names(all)))
-      case .inputMissing: words(WordingFleet.incomplete(count: all.count, names: names(all)))
-      case .well: words(WordingFleet.well(count: all.count, names: names(all)))
-      }
+    func line(_ entry: (Int, RichText) -> WordingFleet, isListed: (Cluster) -> Bool) -> RichText? {
+      let all = fleet.clusters.filter(isListed).map(\.name)
+      return all.isEmpty ? nil : words(entry(all.count, names(all)))
     }
+    return [
+      line(WordingFleet.unknown) { $0.isUnread && $0.state != .leftToDo },
+      line(WordingFleet.toCheck) { !$0.isUnread && $0.state == .toCheck },
+      line(WordingFleet.incomplete) { !$0.isUnread && $0.state == .inputMissing },
+      line(WordingFleet.well) { !$0.isUnread && $0.state == .well },
+    ].compactMap(\.self)
   }
 
-  private func missing(_ cluster: FleetSummary.ClusterSummary) -> RichText? {
+  private func missing(_ cluster: Cluster) -> RichText? {
     guard let missing = cluster.missing else { return nil }
-    let name = RichText.strong(words(cluster.name))
-    let says = name + words.colon + wording.asSentence(wording.localized(missing.first))
-    guard missing.count > 1 else { return says }
-    return "\(says) \(words(WordingAnswer.more(count: missing.count - 1)))"
+    let says = wording.asSentence(wording.localized(missing.first))
+    return .strong(words(cluster.name)) + words.colon + says + more(missing.count - 1)
   }
 
   private func names(_ names: [InputText]) -> RichText {
-    wording.abbreviatedList(names, FleetFormatter.names)
+    wording.abbreviatedList(names, Self.maxNames)
   }
 
   /// Encodes the summary as `nacoscope.fleet/1`.
@@ -207,8 +192,7 @@ private struct FleetFormatter {
     JSONWriter.document("nacoscope.fleet/1", words.redactor) { json in
       json.member("says", answer.message)
       json.member("span", fleet.span)
-      let states = FleetSummary.ClusterHealth.allCases.map { ($0.rawValue, fleet.count($0)) }
-      json.counts("counts", pairs: states)
+      json.counts(fleet.count)
       json.objects("events", fleet.events) { json, event in
         json.member("interval", event.interval)
         json.objects("kinds", event.kinds) { json, kind in
@@ -218,9 +202,9 @@ private struct FleetFormatter {
         json.member("clusters", event.clusters)
       }
       json.objects("clusters", fleet.clusters) { $0.cluster($1) }
-      json.objects("unread", fleet.unread) { json, one in
-        json.member("source", one.source)
-        json.member("reason", one.message)
+      json.objects("unread", fleet.unread) { json, report in
+        json.member("source", report.source)
+        json.member("reason", report.message)
       }
     }
   }
@@ -238,15 +222,18 @@ extension FleetSummary.ClusterHealth {
 }
 
 extension FleetSummary.ClusterSummary {
+  fileprivate var urgentTasks: [FleetSummary.ClusterTask] { tasks.filter(\.isUrgent) }
+  fileprivate var omittedTaskCount: Int { taskCount - tasks.count }
+
   /// A grouping key for clusters with the same tasks, or nil if a task has a cluster-specific command.
   fileprivate var sameToDo: String? {
     guard tasks.allSatisfy({ $0.command == nil }) else { return nil }
-    return tasks.filter(\.isUrgent).map(\.kind).joined(separator: " ")
+    return urgentTasks.map(\.kind).joined(separator: " ")
   }
 }
 
 extension JSONWriter {
-  fileprivate mutating func cluster(_ cluster: FleetSummary.ClusterSummary) {
+  fileprivate mutating func cluster(_ cluster: Cluster) {
     member("name", cluster.name)
     member("state", cluster.state)
     member("severity", cluster.severity)

@@ -38,7 +38,7 @@ package struct FleetSummary: Sendable {
   /// The summary of one cluster's report.
   package struct ClusterSummary: Sendable {
     package var name: InputText
-    /// The location from which the cluster's report was read.
+    /// The location of its report.
     package var source: InputText
     package var state: ClusterHealth
     package var span: Facts.Interval
@@ -58,6 +58,8 @@ package struct FleetSummary: Sendable {
 
   /// The maximum number of tasks stored per cluster.
   package static let maxTasks = 3
+  /// The maximum number of time zones stored; two are enough to know that they differ.
+  private static let maxZones = 2
 
   /// The cluster summaries; `finish` sorts them worst first.
   package internal(set) var clusters: [ClusterSummary] = []
@@ -76,30 +78,29 @@ package struct FleetSummary: Sendable {
   package mutating func add(_ stored: StoredReport, name: InputText, source: InputText) {
     let diagnosis = Diagnosis(stored.facts.withoutKnown)
     let facts = diagnosis.facts
-    let place = clusters.count
     let tasks = diagnosis.fleetTasks(in: stored)
     let missing = facts.missing
     let severities = diagnosis.severities
     let state: ClusterHealth =
-      tasks.first.map { $0.isUrgent ? .leftToDo : .toCheck }
-      ?? (missing == nil ? .well : .inputMissing)
+      switch (tasks.first?.isUrgent, missing) {
+      case (true?, _): .leftToDo
+      case (false?, _): .toCheck
+      case (nil, .some): .inputMissing
+      case (nil, nil): .well
+      }
     clusters.append(
       ClusterSummary(
         name: name, source: source, state: state, span: facts.span,
         severity: severities.all, openSeverity: severities.open,
-        tasks: Array(tasks.prefix(FleetSummary.maxTasks)), taskCount: tasks.count, missing: missing,
+        tasks: Array(tasks.prefix(Self.maxTasks)), taskCount: tasks.count, missing: missing,
         isUnread: facts.isUnread))
-    shared.add(facts, of: place)
-    for node in facts.nodes where !node.zone.isEmpty && zones.count < FleetSummary.maxZones {
+    shared.add(facts, of: clusters.count - 1)
+    for node in facts.nodes where !node.zone.isEmpty && zones.count < Self.maxZones {
       let offsets = node.zone.map(\.offset)
       if !zones.contains(where: { $0.map(\.offset) == offsets }) { zones.append(node.zone) }
     }
   }
 
-  /// The maximum number of time zones stored; two are enough to know that they differ.
-  private static let maxZones = 2
-
-  /// Records that a report could not be read.
   package mutating func add(unread source: InputText, because reason: Message) {
     unread.append((source, reason))
   }
@@ -107,19 +108,18 @@ package struct FleetSummary: Sendable {
   /// Sorts the clusters, replaces duplicate names by the report's source, and finds shared problems.
   /// - Complexity: O(n log n) in clusters and in what happened to them
   package mutating func finish() {
-    let clustersByName = Dictionary(grouping: clusters, by: \.name)
-    for place in clusters.indices where clustersByName[clusters[place].name]?.count ?? 0 > 1 {
+    let namesakes = Dictionary(grouping: clusters.indices) { clusters[$0].name }.values
+    for place in namesakes.filter({ $0.count > 1 }).joined() {
       clusters[place].name = clusters[place].source
     }
     events = shared.events(during: span, names: clusters.map(\.name))
-    func key(_ one: ClusterSummary) -> (Int, Int, Int, InputText) {
-      let worst = one.tasks.map(\.severity.rank).max() ?? 0
-      return (one.state.rank, -worst, -one.taskCount, one.name)
+    func key(_ cluster: ClusterSummary) -> (Int, Int, Int, InputText) {
+      let worst = cluster.tasks.map(\.severity.rank).max() ?? 0
+      return (cluster.state.rank, -worst, -cluster.taskCount, cluster.name)
     }
-    clusters.sort { key($0) < key($1) }
+    clusters = clusters.sorted(on: key, by: <)
   }
 
-  /// The number of clusters in the given state.
   package func count(_ state: ClusterHealth) -> Int { clusters.count { $0.state == state } }
 
   /// The number of clusters of which nothing was read.
@@ -127,10 +127,10 @@ package struct FleetSummary: Sendable {
 
   /// The time range covered by the logs of all clusters.
   package var span: Facts.Interval {
-    let spans = clusters.map(\.span)
-    return Facts.Interval(
-      from: spans.compactMap(\.from).filter { !SyntheticTime.holds($0) }.min(),
-      to: spans.compactMap(\.to).filter { !SyntheticTime.holds($0) }.max())
+    func times(_ end: (Facts.Interval) -> Int64?) -> [Int64] {
+      clusters.compactMap { end($0.span) }.filter { !SyntheticTime.holds($0) }
+    }
+    return Facts.Interval(from: times(\.from).min(), to: times(\.to).max())
   }
 
   /// True if any cluster has a finding or task of at least this severity.
@@ -145,21 +145,19 @@ extension Diagnosis {
     let tasks = tasks.enumerated().grouped { place, task -> [AnyHashable] in
       if case .finding = task.source { [task.isCertain, task.group] } else { [place] }
     }.map { alike in
-      let (task, one) = (alike[0].element, alike[0].element.asFinding(among: facts.findings))
-      let texts = stored.texts(of: one)
+      let task = alike[0].element
+      let finding = task.asFinding(among: facts.findings)
+      let texts = stored.texts(of: finding)
       return FleetSummary.ClusterTask(
-        kind: one.rule, severity: one.severity, isUrgent: task.isCertain,
-        since: one.interval.from, text: texts.title, advice: texts.advice.first ?? Message(),
+        kind: finding.rule, severity: finding.severity, isUrgent: task.isCertain,
+        since: finding.interval.from, text: texts.title, advice: texts.advice.first ?? Message(),
         command: stored.command(of: task), count: alike.count)
     }
-    return tasks.sorted {
-      $0.isUrgent != $1.isUrgent ? $0.isUrgent : $0.severity > $1.severity
-    }
+    return tasks.sorted { $0.severity > $1.severity }.prioritizing(\.isUrgent)
   }
 }
 
 extension Facts {
-
   /// A saved report shows a member that answered only as a node with an address, and without logs or a problem.
   fileprivate var isUnread: Bool {
     let failed = Set(inputProblems.map(\.source) + unreadNodes.map(\.node))

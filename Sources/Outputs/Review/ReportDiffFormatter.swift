@@ -2,17 +2,12 @@ package import Primitives
 
 extension ReviewDocument {
   /// Creates the output of `diff` from a comparison of two reports.
-  /// - Parameters:
-  ///   - comparison: the differences between the reports.
-  ///   - names: the display names of the reports.
-  ///   - old: the old report, which has the texts of what is gone.
-  ///   - new: the new report, which also supplies the time zone.
-  ///   - options: language, redaction, colours.
+  ///
+  /// `old` has the texts of what is gone, and `new` also supplies the time zone.
   /// - Complexity: O(findings)
   package init(
     _ comparison: ReportComparison, of names: (old: InputText, new: InputText), old: StoredReport,
-    new: StoredReport,
-    _ options: RenderOptions = RenderOptions()
+    new: StoredReport, _ options: RenderOptions = RenderOptions()
   ) {
     var frame = Facts()
     frame.nodes = new.facts.nodes
@@ -41,15 +36,13 @@ private struct ReportDiffFormatter {
       WordingReview.compared(
         after: span(comparison.new), before: span(comparison.old), new: new, old: old))
     var blocks: [DocumentBlock] = [.paragraph(.strong(words(answer))), .paragraph(compared)]
-    blocks += notes().map { .paragraph($0) }
+    blocks += notes().map { .paragraph(words($0)) }
     let lists: [(ReportComparison.Change, WordingReview)] = [
       (.new, .new), (.worse, .worse), (.goesOn, .goesOn), (.healed, .healed), (.gone, .gone),
     ]
     for (change, title) in lists { blocks += list(change, title) }
     let same = comparison.count(.same)
-    if same > 0 {
-      blocks.append(.paragraph(words(WordingReview.unchanged(count: same))))
-    }
+    if same > 0 { blocks.append(.paragraph(words(WordingReview.unchanged(count: same)))) }
     return blocks
   }
 
@@ -71,16 +64,15 @@ private struct ReportDiffFormatter {
     }
   }
 
-  private func notes() -> [RichText] {
-    var notes: [RichText] = []
-    if !comparison.isSameRelease { notes.append(words(WordingReview.releases)) }
-    if comparison.isBackwards { notes.append(words(WordingReview.backwards)) }
-    if !comparison.missingNodes.isEmpty {
-      let nodes = Counted(wording.list(comparison.missingNodes), comparison.missingNodes.count)
-      notes.append(words(WordingReview.missingNodes(nodes: nodes)))
+  private func notes() -> [WordingReview] {
+    var notes: [WordingReview] = []
+    if !comparison.isSameRelease { notes.append(.releases) }
+    if comparison.isBackwards { notes.append(.backwards) }
+    if case let nodes = comparison.missingNodes, !nodes.isEmpty {
+      notes.append(.missingNodes(nodes: Counted(wording.list(nodes), nodes.count)))
     }
     if let begin = comparison.unseenSince {
-      notes.append(words(WordingReview.beginsLater(time: wording.clock.second(begin))))
+      notes.append(.beginsLater(time: wording.clock.second(begin)))
     }
     return notes
   }
@@ -89,19 +81,18 @@ private struct ReportDiffFormatter {
   private func list(_ change: ReportComparison.Change, _ title: WordingReview) -> [DocumentBlock] {
     let items = comparison.items.filter { $0.change == change }
     guard !items.isEmpty else { return [] }
-    let alone = items.filter { !$0.isConsequence }
-    let kinds = wording.kinds(of: (alone.isEmpty ? items : alone).map(\.finding))
-    let lines = kinds.map { first, count in
+    let causes = items.filter { !$0.isConsequence }
+    let listed = causes.isEmpty ? items : causes
+    let lines = wording.kinds(of: listed.map(\.finding)).map { first, count in
       let severity = RichText.toned(.strong(words(first.severity)), SemanticColor(first.severity))
       let says =
         wording.localized(texts(of: first, change).title) + wording.similarSuffix(count - 1)
       let facts: [RichText] = [wording.interval(first.interval), .code(first.rule)]
       return "\(severity)\(words.colon)\(says) · \(facts.joined(separator: " · "))" as RichText
     }
-    let blocks = words.list("\(words(title)) (\(items.count))", lines, ReportDiffFormatter.maxItems)
-    let others = items.count - alone.count
-    return alone.isEmpty || others == 0
-      ? blocks : blocks + [.paragraph(words(WordingReview.follows(count: others)))]
+    let blocks = words.list("\(words(title)) (\(items.count))", lines, Self.maxItems)
+    guard listed.count < items.count else { return blocks }
+    return blocks + [.paragraph(words(WordingReview.follows(count: items.count - listed.count)))]
   }
 
   private func texts(of finding: Facts.Finding, _ change: ReportComparison.Change) -> ProblemTexts {
@@ -116,8 +107,7 @@ private struct ReportDiffFormatter {
       json.member("old", comparison.old)
       json.member("new", comparison.new)
       json.member("missingNodes", comparison.missingNodes)
-      let counts = ReportComparison.Change.allCases.map { ($0.rawValue, comparison.count($0)) }
-      json.counts("counts", pairs: counts)
+      json.counts(comparison.count)
       json.objects("changes", comparison.items) { json, item in
         json.member("change", item.change)
         json.member("kind", item.kind)

@@ -18,11 +18,9 @@ package struct ReviewDocument: Sendable {
     layout = HTMLPage(Localizer(Redactor(options))(title), blocks)
   }
 
-  /// The document as Markdown.
   package var markdown: String { MarkdownReport.render(blocks) }
-  /// The document as plain text, coloured if the options allow it.
+  /// Plain text, coloured if the options allow it.
   package var text: String { TextWriter(options).text(blocks) }
-  /// The document as HTML.
   package var page: String { HTMLReport.render(layout, options) }
 }
 
@@ -37,5 +35,12 @@ extension Localizer {
   /// A paragraph that gives the number of omitted items; empty if there are none.
   func omittedNote(_ count: Int) -> [DocumentBlock] {
     count > 0 ? [.paragraph(self(WordingReview.rest(count: count)))] : []
+  }
+}
+
+extension JSONWriter {
+  /// Writes the member `counts`, with a number for each case of an enum.
+  mutating func counts<Case: CaseIterable & RawRepresentable<String>>(_ count: (Case) -> Int) {
+    counts("counts", pairs: Case.allCases.map { ($0.rawValue, count($0)) })
   }
 }
