@@ -14,10 +14,9 @@ extension Incident {
   /// The main problem, and those in which the same happened to other nodes or at other times.
   var problemsLikeMain: [Facts.NodeProblem] {
     guard let main = mainProblem else { return [] }
-    return nodeProblems.filter {
-      $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
-        && $0.sharedTitle == main.sharedTitle
-    }
+    let state = (main.kind, main.isOver, main.isRestart)
+    return nodeProblems.filter { ($0.kind, $0.isOver, $0.isRestart) == state }.filter(
+      main.sharesTitle)
   }
 
   /// The title for several instances about which the members answer differently; nil for other incidents.
@@ -28,9 +27,8 @@ extension Incident {
     let common = findings[0].nodes.affected.filter { node in
       findings.allSatisfy { $0.nodes.affected.contains(node) }
     }
-    return common.isEmpty
-      ? WordingSummary.listsDiffer.message
-      : WordingSummary.listsDifferOn(nodes: NameList(common)).message
+    guard !common.isEmpty else { return WordingSummary.listsDiffer.message }
+    return WordingSummary.listsDifferOn(nodes: NameList(common)).message
   }
 
   /// A title followed by the numbers of affected and dropped instances, and of emptied services.
@@ -38,11 +36,9 @@ extension Incident {
     let text = withWrongListings(title)
     guard drops.count > 0 else { return text }
     let count = Counted(drops.number(drops.count).message, drops.count)
-    let (dropped, emptyCount) = (
-      WordingDrops.title(count: count, what: text), drops.emptyServices.count
-    )
-    return (emptyCount > 0 ? WordingDrops.andEmpty(count: emptyCount, what: dropped) : dropped)
-      .message
+    let dropped = WordingDrops.title(count: count, what: text)
+    guard !drops.emptyServices.isEmpty else { return dropped.message }
+    return WordingDrops.andEmpty(count: drops.emptyServices.count, what: dropped).message
   }
 
   private func withWrongListings(_ title: some MessageArgument) -> Message {
@@ -50,15 +46,17 @@ extension Incident {
     let affected: WordingSummary =
       faults(.deadConnection).contains(where: \.hasUnnamedInstances)
       ? .affectedAtLeast(count: count, what: title) : .affected(count: count, what: title)
-    let emptied = harm.emptiness.instanceCount
-    return (emptied > 0 ? WordingSummary.andEmptied(count: emptied, what: affected) : affected)
-      .message
+    guard !harm.emptiness.isEmpty else { return affected.message }
+    return WordingSummary.andEmptied(count: harm.emptiness.instanceCount, what: affected).message
   }
 
   /// The number of `hurtInstances` for the title; nil if there are none, or if the title names the only one.
   var countForTitle: Int? {
-    let count = hurtInstances.count
-    return count > (nodeProblems.isEmpty ? 1 : 0) ? count : nil
+    switch hurtInstances.count {
+    case 0: nil
+    case 1 where nodeProblems.isEmpty: nil
+    case let count: count
+    }
   }
 }
 
@@ -67,12 +65,11 @@ extension Maintenance {
   var title: Message? {
     if isLeaving {
       let names = NameList(nodes.sorted())
-      let title: WordingMaintenance =
-        doneCount < nodes.count ? .leaving(nodes: names) : .left(nodes: names)
-      return title.message
+      guard doneCount < nodes.count else { return WordingMaintenance.left(nodes: names).message }
+      return WordingMaintenance.leaving(nodes: names).message
     }
-    return isRollingRestart
-      ? WordingMaintenance.rollingRestart(done: doneCount, total: memberCount).message : nil
+    guard isRollingRestart else { return nil }
+    return WordingMaintenance.rollingRestart(done: doneCount, total: memberCount).message
   }
 }
 

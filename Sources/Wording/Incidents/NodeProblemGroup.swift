@@ -26,8 +26,8 @@ struct NodeProblemGroup {
   private init(_ all: [Facts.NodeProblem], isFolded: Bool) {
     self.all = all
     self.isFolded = isFolded
-    names = NodeProblemGroup.names(all)
-    times = NodeProblemGroup.times(all, maxGapMs: Self.maxGapMs)
+    names = Self.names(all)
+    times = Self.runs(all)
   }
 
   /// Groups node problems by their description, in order of start time.
@@ -37,16 +37,16 @@ struct NodeProblemGroup {
   /// - Complexity: O(n²) in the kinds, O(n) in the problems
   static func of(_ problems: [Facts.NodeProblem]) -> [NodeProblemGroup] {
     let kinds = problems.grouped {
-      [Message("\($0.kind?.rawValue ?? "") \($0.isOver)"), $0.sharedTitle]
+      Key(kind: $0.kind?.rawValue, isOver: $0.isOver, title: $0.sharedTitle)
     }
-    return inOrder(kinds.flatMap { groups(of: $0) }) { $0.first }
+    return kinds.flatMap(groups).sorted(on: \.first.interval.lowerBound, by: <)
   }
 
-  /// Sorts elements by the start time of their first node problem.
-  static func inOrder<Element>(
-    _ all: [Element], by first: (Element) -> Facts.NodeProblem
-  ) -> [Element] {
-    all.sorted { first($0).interval.from ?? .min < first($1).interval.from ?? .min }
+  private struct Key: Hashable {
+    var kind: String?
+    var isOver: Bool
+    /// Several templates can share this title, so their ids would split a group.
+    var title: Message
   }
 
   /// Splits node problems of one kind into the groups to report.
@@ -57,14 +57,12 @@ struct NodeProblemGroup {
         NodeProblemGroup($0, isFolded: canFold && $0.count >= manyTimes)
       }
     }
-    let times = times(alike, maxGapMs: maxGapMs)
-    guard times.count <= maxSeparateRuns else {
-      return [NodeProblemGroup(alike, isFolded: true)]
-    }
-    return times.flatMap { time in
-      names(time).count > 1
-        ? [NodeProblemGroup(time, isFolded: true)]
-        : time.map { NodeProblemGroup([$0], isFolded: false) }
+    let runs = runs(alike)
+    guard runs.count <= maxSeparateRuns else { return [NodeProblemGroup(alike, isFolded: true)] }
+    return runs.flatMap { run in
+      names(run).count > 1
+        ? [NodeProblemGroup(run, isFolded: true)]
+        : run.map { NodeProblemGroup([$0], isFolded: false) }
     }
   }
 
@@ -73,18 +71,20 @@ struct NodeProblemGroup {
   }
 
   /// Splits problems, which must be sorted by start time, wherever more than `maxGapMs` lie between them.
-  static func times(_ all: [Facts.NodeProblem], maxGapMs: Int64) -> [[Facts.NodeProblem]] {
-    var times: [[Facts.NodeProblem]] = []
+  private static func runs(_ all: [Facts.NodeProblem]) -> [[Facts.NodeProblem]] {
+    var runs: [[Facts.NodeProblem]] = []
     var end = Int64.min
-    for one in all {
-      let from = one.interval.from ?? .min
-      if times.isEmpty || from > end {
-        times.append([one])
-      } else {
-        times[times.count - 1].append(one)
-      }
-      end = max(end, (one.interval.to ?? from) + maxGapMs)
+    for problem in all {
+      let from = problem.interval.lowerBound
+      if runs.isEmpty || from > end { runs.append([]) }
+      runs[runs.count - 1].append(problem)
+      end = max(end, (problem.interval.to ?? from) + maxGapMs)
     }
-    return times
+    return runs
   }
+}
+
+extension Facts.NodeProblem {
+  /// Whether one title can describe both problems, or neither has a title for many nodes.
+  func sharesTitle(with other: Self) -> Bool { sharedTitle == other.sharedTitle }
 }

@@ -1,6 +1,6 @@
 import Primitives
 
-/// Indexes over one report, built once and used by several sections.
+/// Indexes over the facts, built once and used by several sections.
 final class ReportIndex: Sendable {
   private let findings: [Facts.Finding]
   /// The index of the first operation that cites each of the findings' evidence ids.
@@ -23,7 +23,7 @@ final class ReportIndex: Sendable {
     var worstByID: [String: Int] = [:]
     for place in rated {
       for id in findings[place].evidence {
-        worstByID[id] = Self.worse(place, worstByID[id], findings)
+        worstByID[id] = Self.worse(place, worstByID[id], in: findings)
       }
     }
     var firstOperation: [String: Int] = [:]
@@ -31,11 +31,12 @@ final class ReportIndex: Sendable {
       var worst: Int?
       for id in facts.operations[place].evidence where cited.contains(id) {
         if firstOperation[id] == nil { firstOperation[id] = place }
-        if let finding = worstByID[id] { worst = Self.worse(finding, worst, findings) }
+        if let finding = worstByID[id] { worst = Self.worse(finding, worst, in: findings) }
       }
       return worst
     }
-    (self.findings, self.firstOperation) = (findings, firstOperation)
+    self.findings = findings
+    self.firstOperation = firstOperation
   }
 
   /// The severity and kind of the worst finding that cites a line of the operation at the given index.
@@ -49,8 +50,8 @@ final class ReportIndex: Sendable {
   }
 
   /// Given the indices of two findings, returns that of the worse one.
-  private static func worse(_ one: Int, _ other: Int?, _ findings: [Facts.Finding]) -> Int {
-    guard let other else { return one }
-    return findings[one].isWorse(than: findings[other]) ? one : other
+  private static func worse(_ index: Int, _ other: Int?, in findings: [Facts.Finding]) -> Int {
+    guard let other, !findings[index].isWorse(than: findings[other]) else { return index }
+    return other
   }
 }
