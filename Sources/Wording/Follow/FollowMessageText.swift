@@ -6,16 +6,15 @@ import Primitives
 ///     07:46:25.082  CRITICAL healed at 07:46:24 after 99 s: Port 7848 was closed between … [port-closed, likely]
 struct FollowMessageText {
   private let message: FollowMessage
-  private let options: RenderOptions
   private let wording: Wording
   private var words: Localizer { wording.words }
+  private var clock: NodeTimeFormatter { wording.clock }
 
   private static let timeWidth = 14
   private static let maxTasks = 5
 
   init(_ message: FollowMessage, _ options: RenderOptions) {
     self.message = message
-    self.options = options
     wording = Wording(message.source.outline, options)
   }
 
@@ -23,52 +22,48 @@ struct FollowMessageText {
     switch message.content {
     case .incident(let change, _): return entry(headline(of: change), details: details(of: change))
     case .operation(let progress):
-      return entry(
-        OperationProgressLine(wording).line(progress)
-          + earlier(progress.operation.began) { .requestedAt(time: $0) })
+      let line = OperationProgressLine(wording).line(progress)
+      return entry(line + earlier(progress.operation.began) { .requestedAt(time: $0) })
     case .foldedOperations(let all):
-      let time = wording.clock.second(all.interval.from ?? message.at)
-      let text = WordingFollow.moreOperations(
-        count: all.count, failed: all.failed, time: time, waiting: all.waiting)
-      return entry(words(text))
-    case .routine(let counts):
-      let rules: [InputText] = counts.byRule.sorted { $0.key < $1.key }.map {
-        "\($0.key) \($0.value)"
-      }
-      let (count, time) = (counts.byRule.values.reduce(0, +), wording.clock.second(counts.since))
+      let time = clock.second(all.interval.from ?? message.at)
       return entry(
-        words(WordingFollow.routine(count: count, rules: wording.list(rules), time: time)))
-    case .allClear: return entry(.toned(words(WordingFollow.allClear), .shown))
+        say(.moreOperations(count: all.count, failed: all.failed, time: time, waiting: all.waiting))
+      )
+    case .routine(let counts):
+      let rules: [InputText] = counts.byRule.sorted { $0.key < $1.key }.map { "\($0) \($1)" }
+      let count = counts.byRule.values.reduce(0, +)
+      return entry(
+        say(.routine(count: count, rules: wording.list(rules), time: clock.second(counts.since))))
+    case .allClear: return entry(.toned(say(.allClear), .shown))
     case .summary(let totals): return closing(totals)
     }
   }
 
+  private func say(_ message: WordingFollow) -> RichText { words(message) }
+
   private func entry(_ first: RichText, details: [RichText] = []) -> [String] {
-    let writer = TextWriter(options)
-    let time = TextColumns.padded(wording.clock.marked(message.at), Self.timeWidth)
+    let writer = TextWriter(wording.options)
+    let time = TextColumns.padded(clock.marked(message.at), Self.timeWidth)
+    let indent = TextColumns.padded("", Self.timeWidth)
     return writer.wrapped(first, prefix: time)
-      + details.filter { !$0.isEmpty }.flatMap {
-        writer.wrapped($0, prefix: TextColumns.padded("", Self.timeWidth))
-      }
+      + details.filter { !$0.isEmpty }.flatMap { writer.wrapped($0, prefix: indent) }
   }
 
   /// A note with the time of the event, if the line has a later one.
   private func earlier(_ time: Int64?, _ note: (RichText) -> WordingFollow) -> RichText {
-    guard let time, time != 0, message.at - time >= CivilCalendar.second,
-      wording.clock.isKnown(time)
-    else {
-      return RichText()
-    }
-    return words(note(wording.clock.second(time)))
+    guard let time, time != 0, message.at - time >= CivilCalendar.second, clock.isKnown(time)
+    else { return RichText() }
+    return words(note(clock.second(time)))
   }
 
   // MARK: incidents
 
   private func headline(of change: IncidentChange) -> RichText {
     let severity = TextColumns.padded(words.text(change.severity).uppercased(), 9)
-    let isTimed = change.kind == .healed && !healing(of: change).isEmpty
     let isOver = change.kind == .new && change.healedAt != nil
     let word = isOver ? words.text(WordingFollow.over) : label(of: change.kind)
+    // A title that begins with "healed at" needs no label.
+    let isTimed = change.kind == .healed && !healing(of: change).isEmpty
     let label = isTimed ? "" : TextColumns.padded(word + " ", 8)
     let parts: [RichText] = [
       .toned(RichText(own: severity), SemanticColor(change.severity)), RichText(own: label),
@@ -92,47 +87,46 @@ struct FollowMessageText {
       // The chat's own label and time already say when it healed.
       var untimed = change
       untimed.healedAt = nil
-      return title(of: untimed)
-        + words(WordingFollow.lasted(duration: duration(change.began, end)))
+      let duration = RoundedDuration(atLeastOneSecond: end - change.began)
+      return title(of: untimed) + say(.lasted(duration: duration))
     }
     guard change.kind == .cause || change.kind == .remains else { return title(of: change) }
     return RichText(own: label(of: change.kind)) + words.colon + title(of: change)
   }
 
   private func title(of change: IncidentChange) -> RichText {
-    let isLead = change.incident?.lead.id == change.lead.id
-    let causeTitle = isLead ? change.incident?.base.causeTitle : nil
-    let headline = words.text(causeTitle ?? change.lead.headline)
-    var title = RichText(Sentences.withoutStop(headline))
-    var similar = change.similarCount
-    if let incident = change.incident?.base {
-      // The number of instances is given apart.
-      let isCounted =
-        change.lead.calls == nil && (change.lead.subject.ip == nil || incident.countForTitle == nil)
-      let alike = incident.findings.count {
-        incident.kind == .loggedError || $0.isSameKind(as: change.lead)
-          || $0.isEmptyService && change.lead.isEmptyService
-      }
-      if isCounted, change.kind != .remains { similar += max(0, alike - 1) }
+    // The incident describes the change only while this finding leads it.
+    let incident = change.incident.flatMap { $0.lead.id == change.lead.id ? $0.base : nil }
+    let causeTitle = incident?.causeTitle
+    var title = RichText(Sentences.withoutStop(words.text(causeTitle ?? change.lead.headline)))
+    if causeTitle == nil {
+      title += wording.similarSuffix(change.similarCount + countOfFindings(like: change))
     }
-    if causeTitle == nil { title += wording.similarSuffix(similar) }
-    if let incident = change.incident, isLead, change.lead.calls == nil {
-      title = words(incident.base.withHarm(title))
-    }
+    if let incident, !change.lead.isAboutCalls { title = words(incident.withHarm(title)) }
     let healing = healing(of: change)
     if change.kind == .healed { return [healing, title].joined(separator: words.colon) }
     title += earlier(change.began) { .began(time: $0) }
     return [title, healing].joined(separator: words.semicolon)
   }
 
-  private func healing(of change: IncidentChange) -> RichText {
-    guard let end = change.healedAt, wording.clock.isKnown(end) else { return RichText() }
-    return words(
-      WordingFollow.healed(duration: duration(change.began, end), time: wording.clock.second(end)))
+  /// The number of other findings of the incident that the title of the change stands for.
+  private func countOfFindings(like change: IncidentChange) -> Int {
+    let lead = change.lead
+    guard let incident = change.incident?.base, change.kind != .remains, !lead.isAboutCalls
+    else { return 0 }
+    // The number of instances is given apart.
+    if lead.subject.ip != nil, incident.countForTitle != nil { return 0 }
+    let count = incident.findings.count { finding in
+      incident.kind == .loggedError || finding.isSameKind(as: lead)
+        || finding.isEmptyService && lead.isEmptyService
+    }
+    return max(0, count - 1)
   }
 
-  private func duration(_ start: Int64, _ end: Int64) -> RoundedDuration {
-    RoundedDuration(atLeastOneSecond: end - start)
+  private func healing(of change: IncidentChange) -> RichText {
+    guard let end = change.healedAt, clock.isKnown(end) else { return RichText() }
+    let duration = RoundedDuration(atLeastOneSecond: end - change.began)
+    return say(.healed(duration: duration, time: clock.second(end)))
   }
 
   private func details(of change: IncidentChange) -> [RichText] {
@@ -152,17 +146,17 @@ struct FollowMessageText {
   func summary(of change: IncidentChange) -> RichText {
     guard let incident = change.incident,
       incident.causes.count + incident.base.findings.count > 1 || incident.base.maintenance != nil,
-      incident.base.kind != .loggedError, change.lead.calls == nil
+      incident.base.kind != .loggedError, !change.lead.isAboutCalls
     else { return RichText() }
-    let own = Wording(message.source.diagnosis.only(incident.base), options)
+    let own = Wording(message.source.diagnosis.only(incident.base), wording.options)
     guard let incident = own.incidents.first else { return RichText() }
-    let summary = IncidentSummary(incident, own, isLive: true)
+    let builder = IncidentSummaryBuilder(incident: incident, wording: own, isLive: true)
+    let summary = IncidentSummary(builder)
     let text = change.kind == .healed ? summary.account : summary.text
     let hurt = incident.hurtInstances
     // The summary of a single finding or operation already names those like it.
     guard hurt.count > 1, incident.kind == .nodeProblem else { return text }
-    let names = IncidentSummaryBuilder(incident: incident, wording: own).names(hurt)
-    return text + words.gap + words(WordingFollow.instances(names: names))
+    return text + words.gap + say(.instances(names: builder.names(hurt)))
   }
 
   // MARK: summary
@@ -170,30 +164,24 @@ struct FollowMessageText {
   private func closing(_ totals: FollowMessage.Totals) -> [String] {
     let facts = message.source.diagnosis.facts
     let tasks = message.source.diagnosis.tasks.grouped(by: \.group)
-    var sentences = [
-      words(
-        WordingFollow.totals(
-          incidents: totals.incidents, notices: totals.notices, operations: totals.operations))
-    ]
-    if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
+    let counts = WordingFollow.totals(
+      incidents: totals.incidents, notices: totals.notices, operations: totals.operations)
+    var sentences = [words(counts)]
+    if !totals.isComplete { sentences.append(say(.incomplete)) }
     sentences += ScopeNotes(wording).skippedErrors()
-    if totals.endsInSilence {
-      sentences.append(words(WordingFollow.silent(time: wording.clock.second(message.at))))
-    }
-    if totals.isComplete && !totals.endsInSilence || !tasks.isEmpty {
-      sentences.append(words(tasks.isEmpty ? WordingFollow.nothingOpen : .stillOpen))
+    if totals.endsInSilence { sentences.append(say(.silent(time: clock.second(message.at)))) }
+    if !tasks.isEmpty {
+      sentences.append(say(.stillOpen))
+    } else if totals.isComplete, !totals.endsInSilence {
+      sentences.append(say(.nothingOpen))
     }
     var items = tasks.prefix(Self.maxTasks).map { alike in
-      let title = alike[0].asFinding(among: facts.findings).title
-      let what =
-        RichText(Sentences.withoutStop(words.text(title)))
-        + wording.similarSuffix(alike.count - 1)
-      return words(alike[0].isCertain ? WordingFollow.toDo(what: what) : .toCheck(what: what))
+      let title = words.text(alike[0].asFinding(among: facts.findings).title)
+      let what = RichText(Sentences.withoutStop(title)) + wording.similarSuffix(alike.count - 1)
+      return say(alike[0].isCertain ? .toDo(what: what) : .toCheck(what: what))
     }
-    if tasks.count > items.count {
-      items.append(words(WordingFollow.moreTasks(count: tasks.count - items.count)))
-    }
-    let writer = TextWriter(options)
+    if tasks.count > items.count { items.append(say(.moreTasks(count: tasks.count - items.count))) }
+    let writer = TextWriter(wording.options)
     return [""] + writer.wrapped(sentences.joined(separator: words.gap))
       + items.flatMap { writer.wrapped($0, prefix: "  - ") }
   }

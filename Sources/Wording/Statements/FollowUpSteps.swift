@@ -1,51 +1,44 @@
 import Primitives
 
 /// The actions after an incident's open tasks: what to investigate, and how to prevent a repetition.
-struct FollowUpSteps {
-  private let incident: Incident
-  private let wording: Wording
-  private var words: Localizer { wording.words }
+struct FollowUpSteps: IncidentPart {
+  let incident: Incident
+  let wording: Wording
 
   private static let maxPreventions = 3
 
-  init(_ incident: Incident, _ wording: Wording) {
-    self.incident = incident
-    self.wording = wording
-  }
-
   /// The statements of at most one checklist item for each of the two.
   var statements: [Statement] {
-    // Whoever searches the records of a network or host needs the time.
-    let period =
-      incident.departure.map { Facts.Interval(from: $0.at) }
-      ?? incident.nodeProblems.filter(\.isOver).faultInterval
-    let check = RichText(
-      Sentences.withoutStop(investigations.joined(separator: words.gap).plainText))
-    let checks = check.isEmpty ? [] : [Statement(.action, timed(check, period))]
     // The checklist begins with the advice of the tasks.
-    let given = Set(
-      incident.tasks.compactMap { $0.asFinding(among: wording.facts.findings).advice.first })
+    let given = Set(incident.tasks.compactMap { $0.asFinding(among: facts.findings).advice.first })
     func statements(_ advice: [Message]) -> [Statement] {
       advice.filter { !given.contains($0) }.map {
         Statement(.action, wording.localized($0), topic: .advice($0))
       }
     }
-    return (checks + statements(findingAdvice) + consumerCheck).asItem(0, words(WordingAction.next))
+    let next = timedChecks + statements(findingAdvice) + consumerCheck
+    return next.asItem(0, words(WordingAction.next))
       + statements(prevention).asItem(1, words(WordingAction.prevent))
   }
 
-  /// A step that ends in parentheses gets its time as a sentence.
-  private func timed(_ step: RichText, _ period: Facts.Interval) -> RichText {
-    guard let last = step.plainText.last, ")）".contains(last),
-      period.from.map(wording.clock.isKnown) == true
-    else { return wording.dated(step, period) }
-    return step + words.stop + words.gap
-      + words(WordingAction.timeOfFault(time: wording.clock.span(period)))
+  /// The investigations with their time, which whoever searches the records of a network or host needs.
+  private var timedChecks: [Statement] {
+    let text = investigations.joined(separator: words.gap).plainText
+    let check = RichText(Sentences.withoutStop(text))
+    guard let last = check.plainText.last else { return [] }
+    var period = incident.nodeProblems.filter(\.isOver).faultInterval
+    if let departure = incident.departure { period = Facts.Interval(from: departure.at) }
+    // A step that ends in parentheses gets its time as a sentence.
+    guard ")）".contains(last), let from = period.from, clock.isKnown(from) else {
+      return [Statement(.action, wording.dated(check, period))]
+    }
+    let time = words(WordingAction.timeOfFault(time: clock.span(period)))
+    return [Statement(.action, check + words.stop + words.gap + time)]
   }
 
   /// Only the logs of consumers show whether an empty list made calls fail.
   private var consumerCheck: [Statement] {
-    guard !incident.harm.emptiness.isEmpty, wording.facts.applications.isEmpty else { return [] }
+    guard !incident.harm.emptiness.isEmpty, facts.applications.isEmpty else { return [] }
     let time = wording.period(incident.harm.interval, isOver: incident.harm.isOver)
     return [Statement(.action, words(WordingAction.checkConsumers(time: time)))]
   }
@@ -53,73 +46,77 @@ struct FollowUpSteps {
   /// The checks that can find the reason for the trigger, which lies outside the logs.
   private var investigations: [RichText] {
     if let host = incident.host { return [words(WordingAction.checkHost(host: host))] }
-    return NodeProblemGroup.of(incident.nodeProblems.filter { $0.isOver && $0.kind != .oldMode })
-      .compactMap { group in
-        group.first.kind == .portClosed
-          ? words(
-            WordingAction.checkPort(
-              nodes: ProblemGroupWording(wording).abbreviatedNames(of: group)))
-          : (group.first.checkOfClientPort ?? ProblemGroupWording(wording).advice(group).first)
-            .map(wording.localized)
-      }.prefix(Wording.maxNames).map(\.self)
+    let groupWording = ProblemGroupWording(wording)
+    let ended = incident.nodeProblems.filter { $0.isOver && $0.kind != .oldMode }
+    let checks = NodeProblemGroup.of(ended).compactMap { group -> RichText? in
+      if group.first.kind == .portClosed {
+        return words(WordingAction.checkPort(nodes: groupWording.abbreviatedNames(of: group)))
+      }
+      let check = group.first.checkOfClientPort ?? groupWording.advice(group).first
+      return check.map(wording.localized)
+    }
+    return Array(checks.prefix(Wording.maxNames))
   }
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
   private var findingAdvice: [Message] {
     if let calls = incident.mainCalls, incident.nodeProblems.isEmpty {
-      return Array(calls.advice.prefix(Self.beginsWithCheck(calls) ? 1 : 0))
+      return Array(calls.advice.prefix(Self.checkCount(of: calls)))
     }
-    let reason = incident.mainProblem.map {
-      incident.findings.borrowed.first(where: $0.isExplained)
+    // For a node problem, only the error that explains it can have advice to add.
+    let main: Facts.Finding? = incident.mainProblem.map(incident.reason) ?? incident.mainFinding
+    guard let main, incident.host == nil else { return [] }
+    if main.isAboutCalls || main.isEmptyService { return [] }
+    if main.isAboutInstance {
+      guard incident.tasks.isEmpty, main.measured[.backAfterMs] == nil else { return [] }
+      if incident.harm.isWidespread, !incident.preventions.isEmpty { return [] }
     }
-    guard incident.host == nil, let main = reason ?? incident.mainFinding, main.calls == nil,
-      !main.isEmptyService,
-      !incident.harm.isWidespread || !main.isAboutInstance || incident.preventions.isEmpty,
-      !main.isAboutInstance || incident.tasks.isEmpty && main.measured[.backAfterMs] == nil
-    else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
     return main.isOngoing ? main.advice : [main.repair].compactMap(\.self)
   }
 
-  /// Whether the first advice on failed calls looks for a fault instead of preventing one.
-  private static func beginsWithCheck(_ calls: Facts.Finding) -> Bool {
-    [
-      .fixNode, .checkWayToNacos, .checkNetwork, .checkProvider, .checkBoth, .checkReach,
-      .checkCrash, .upgrade,
-    ]
-    .contains(Facts.FailedCalls.Step(rawValue: calls.variant))
+  /// How many of the first steps against failed calls look for a fault instead of preventing one.
+  private static func checkCount(of calls: Facts.Finding) -> Int {
+    switch Facts.FailedCalls.Step(rawValue: calls.variant) {
+    case .fixNode, .checkWayToNacos, .checkNetwork, .checkProvider, .checkBoth, .checkReach,
+      .checkCrash, .upgrade:
+      1
+    default: 0
+    }
   }
 
   /// The changes that would have avoided the harm, the most specific first.
   private var prevention: [Message] {
-    let hasLag = incident.harm.isEmpty && incident.operations.contains(where: \.hasLag)
-    let lostState = incident.faults(
-      .offlineForgotten, .offlineRecordExpired, .reregisteredAfterOffline)
-    let habits: [(step: WordingAction, applies: Bool)] = [
-      (.confirmOffline, hasLag),
-      (.offlineNotDelete, !incident.faults(.heartbeatAfterOffline, .deleteHadNoEffect).isEmpty),
-      (
-        .recheckOffline,
-        !lostState.isEmpty
-          && (!incident.harm.isWidespread
-            || incident.harm.has(.cameBack))
-      ),
-      (.onlineAfterStart, incident.faults(.offlineInherited).contains(where: \.isOngoing)),
-      (.spreadInstances, incident.host != nil && !incident.faults(.serviceEmpty).isEmpty),
-    ]
-    var steps =
-      [incident.bug?.prevention].compactMap(\.self) + incident.preventions
-      + habits.filter(\.applies).map(\.step.message)
+    var steps = [incident.bug?.prevention].compactMap(\.self) + incident.preventions + habits
     if let calls = incident.mainCalls {
-      steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0)
+      steps += calls.advice.dropFirst(Self.checkCount(of: calls))
     }
     if incident.drops.count > 0, incident.nodeProblems.contains(where: \.hasLeft) {
       steps = ([WordingAction.allAddresses.message] + steps).distinct
     }
-    if steps.isEmpty, incident.nodeProblems.contains(where: { !$0.advice.isEmpty && !$0.isPlanned })
-    {
-      steps = [WordingAction.alertOnNodes.message]
+    guard steps.isEmpty else { return Array(steps.prefix(Self.maxPreventions)) }
+    let hadFault = incident.nodeProblems.contains { !$0.isPlanned && !$0.advice.isEmpty }
+    return hadFault ? [WordingAction.alertOnNodes.message] : []
+  }
+
+  /// What to do differently in deploys.
+  private var habits: [Message] {
+    let harm = incident.harm
+    var habits: [WordingAction] = []
+    if harm.isEmpty, incident.operations.contains(where: \.hasLag) {
+      habits.append(.confirmOffline)
     }
-    return Array(steps.prefix(Self.maxPreventions))
+    if !incident.faults(.heartbeatAfterOffline, .deleteHadNoEffect).isEmpty {
+      habits.append(.offlineNotDelete)
+    }
+    let lost = incident.faults(.offlineForgotten, .offlineRecordExpired, .reregisteredAfterOffline)
+    if !lost.isEmpty, !harm.isWidespread || harm.has(.cameBack) { habits.append(.recheckOffline) }
+    if incident.faults(.offlineInherited).contains(where: \.isOngoing) {
+      habits.append(.onlineAfterStart)
+    }
+    if incident.host != nil, !incident.faults(.serviceEmpty).isEmpty {
+      habits.append(.spreadInstances)
+    }
+    return habits.map(\.message)
   }
 }

@@ -1,28 +1,17 @@
 import Primitives
 
 /// Explains an incident: its trigger, why it lasted, and the usual suspects that the logs rule out.
-struct IncidentCause {
-  private let incident: Incident
-  private let wording: Wording
-  private var words: Localizer { wording.words }
+struct IncidentCause: IncidentPart {
+  let incident: Incident
+  let wording: Wording
 
   private typealias Label = (Certainty) -> WordingRootCause
 
   private struct Item {
-    var label: Label
-    var certainty: Certainty
+    var label: Label = WordingRootCause.lasted
+    var certainty = Certainty.ofInferredCause
     var statements: [Statement]
     var evidence: [String]
-
-    init(
-      label: @escaping Label, certainty: Certainty, text: RichText = RichText(),
-      then more: [Statement] = [], evidence: [String]
-    ) {
-      self.label = label
-      self.certainty = certainty
-      self.evidence = evidence
-      statements = [Statement(.explanation, text)] + more
-    }
   }
 
   /// The number of sentences quoted from a finding; later ones are details.
@@ -30,17 +19,14 @@ struct IncidentCause {
   /// The number of mechanisms that get an item and evidence of their own.
   private static let maxMechanisms = 3
 
-  init(_ incident: Incident, _ wording: Wording) {
-    self.incident = incident
-    self.wording = wording
-  }
-
   /// The list items: the trigger, the mechanisms, and what is ruled out.
   var statements: [Statement] {
     let reasons = mechanisms() + [failedCalls()].compactMap(\.self)
     var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
-    if !all.isEmpty { all[0].statements += brokenPart }
-    if !all.isEmpty, !incident.harm.isWidespread { all[0].label = WordingRootCause.trigger }
+    if !all.isEmpty {
+      all[0].statements += brokenPart
+      if !incident.harm.isWidespread { all[0].label = WordingRootCause.trigger }
+    }
     return (all + [ruledOut()].compactMap(\.self)).enumerated().flatMap { number, item in
       let label = words(item.label(item.certainty))
       return item.statements.asItem(number, label, citing: item.evidence)
@@ -49,89 +35,89 @@ struct IncidentCause {
 
   /// The part of Nacos that the trigger broke, and the bug behind that.
   private var brokenPart: [Statement] {
-    let title = incident.nodeProblems.isEmpty ? nil : incident.malfunction?.title
-
-    return [title, incident.hasTaskWithBug ? nil : incident.bug?.sentence].compactMap(\.self).map {
-      Statement(.explanation, wording.asSentence(wording.localized($0)))
-    }
+    var sentences: [Message?] = []
+    if !incident.nodeProblems.isEmpty { sentences.append(incident.malfunction?.title) }
+    if !incident.hasTaskWithBug { sentences.append(incident.bug?.sentence) }
+    return sentences.compactMap(\.self).map { explain(wording.asSentence(wording.localized($0))) }
   }
+
+  private func explain(_ cause: WordingRootCause) -> Statement { explain(words(cause)) }
+  private func explain(_ text: RichText) -> Statement { Statement(.explanation, text) }
 
   // MARK: trigger
 
   /// The first cause; nil if the other statements already begin with it.
   private func trigger(isExplained: Bool) -> Item? {
-    guard let trigger = incident.trigger(in: wording.allFacts, hasOtherCauses: isExplained)
-    else {
-      return nil
-    }
-    return switch trigger {
-    case .nodeProblem(let problem): self.trigger(problem)
+    switch incident.trigger(in: wording.allFacts, hasOtherCauses: isExplained) {
+    case .nodeProblem(let problem): trigger(problem)
     case .finding(let finding): item(WordingRootCause.trigger, finding)
     case .departure(let departure):
       Item(
-        label: WordingRootCause.trigger, certainty: .ofInferredCause,
-        text: words(WordingRootCause.hostLeft(host: departure.host)),
+        label: WordingRootCause.trigger, statements: [explain(.hostLeft(host: departure.host))],
         evidence: departure.instances.compactMap(\.evidence.first))
+    case nil: nil
     }
   }
 
   private func trigger(_ problem: Facts.NodeProblem) -> Item {
-    // The text of one restart would hide the others.
-    let alike =
-      problem.kind == .down && incident.mainProblem != nil ? incident.problemsLikeMain : [problem]
+    let isOutage = problem.kind == .down
+    let alike = isOutage && incident.mainProblem != nil ? incident.problemsLikeMain : [problem]
     let nodes = wording.enumeration(alike.flatMap(\.nodes))
-    let name = wording.dated(
-      Self.name(of: problem, on: nodes).map { words($0) } ?? wording.localized(problem.title),
-      alike.faultInterval, isOver: problem.isOver)
-    let unknown: WordingRootCause? =
-      switch problem.kind {
-      case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
-      case .down:
-        incident.hasCrash || problem.pod != nil || problem.hasLeft
-          ? nil : .stopUnknown(nodes: nodes)
-      case .clientsCut where problem.isOver && !incident.harm.of(.missing).isEmpty: .clientsReturned
-      case .paused: problem.isPlainPause ? .stallUnknown(nodes: nodes) : nil
-      default: nil
-      }
-    var more =
-      alike.count > 1 ? [] : [StatementBuilder(wording).statement(.explanation, textOf: problem)]
-    if let unknown { more.append(Statement(.explanation, words(unknown))) }
-    if problem.hasRecoveredSlowly {
-      more.append(
-        Statement(
-          .explanation, words(WordingHarm.recovery(time: wording.clock.second(problem.end)))))
+    let name = Self.name(of: problem, on: nodes).map { words($0) }
+    let title = name ?? wording.localized(problem.title)
+    var statements = [explain(wording.dated(title, alike.faultInterval, isOver: problem.isOver))]
+    // The text of one restart would hide the others.
+    if alike.count == 1 {
+      statements.append(StatementBuilder(wording).statement(.explanation, textOf: problem))
     }
-    more += SyncDelay(wording).slowedLinks(in: incident).prefix(problem.kind == .down ? 0 : 1).map {
-      Statement(.explanation, $0, topic: .slowedLink(of: incident.mainProblem?.id))
+    if let remark = remark(on: problem, nodes: nodes) { statements.append(explain(remark)) }
+    if problem.hasRecoveredSlowly {
+      statements.append(explain(words(WordingHarm.recovery(time: clock.second(problem.end)))))
+    }
+    if !isOutage, let link = SyncDelay(wording).slowedLinks(in: incident).first {
+      let topic = Statement.Topic.slowedLink(of: incident.mainProblem?.id)
+      statements.append(Statement(.explanation, link, topic: topic))
     }
     return Item(
-      label: WordingRootCause.trigger, certainty: problem.verdict, text: name, then: more,
+      label: WordingRootCause.trigger, certainty: problem.verdict, statements: statements,
       evidence: problem.evidence)
   }
 
+  /// What the logs leave open about a problem, or how its harm ended.
+  private func remark(on problem: Facts.NodeProblem, nodes: NameList) -> WordingRootCause? {
+    switch problem.kind {
+    case .cutOff where problem.candidates.isEmpty: .networkUnknown(nodes: nodes)
+    case .down where incident.hasCrash || problem.pod != nil || problem.hasLeft: nil
+    case .down: .stopUnknown(nodes: nodes)
+    case .clientsCut where problem.isOver && !incident.harm.of(.missing).isEmpty: .clientsReturned
+    case .paused where problem.isPlainPause: .stallUnknown(nodes: nodes)
+    default: nil
+    }
+  }
+
+  /// Nil where the title of the problem says more.
   private static func name(of problem: Facts.NodeProblem, on nodes: NameList) -> WordingRootCause? {
     switch problem.kind {
     case .down where problem.pod != nil: nil
     case .down where problem.hasLeft: .removal(nodes: nodes)
-    case .down: problem.isRestart ? .restart(nodes: nodes) : .outage(nodes: nodes)
-    case .paused: problem.isPlainPause ? .pause(nodes: nodes) : nil
-    case .slow: problem.isMild ? .slowdown(nodes: nodes) : nil
+    case .down where problem.isRestart: .restart(nodes: nodes)
+    case .down: .outage(nodes: nodes)
+    case .paused where problem.isPlainPause: .pause(nodes: nodes)
+    case .slow where problem.isMild: .slowdown(nodes: nodes)
     case .cutOff, .link, .unreachable: .lostContact(nodes: nodes)
-    case .lossy: problem.candidates.contains(.cpu) ? nil : .unreliableLink(nodes: nodes)
-    case .portClosed: problem.isFromAnswers ? nil : .blockedPort(nodes: nodes)
+    case .lossy where !problem.candidates.contains(.cpu): .unreliableLink(nodes: nodes)
+    case .portClosed where !problem.isFromAnswers: .blockedPort(nodes: nodes)
     default: nil
     }
   }
 
   /// An item with the finding's title, which stays when the summary already has the text that follows it.
   private func item(_ label: @escaping Label, _ finding: Facts.Finding) -> Item {
-    let limit = finding.isLoggedError || finding.calls != nil ? .max : Self.maxSentences
+    let limit = finding.isLoggedError || finding.isAboutCalls ? .max : Self.maxSentences
+    let text = StatementBuilder(wording).sentences(.explanation, of: finding).prefix(limit)
     return Item(
-      label: label,
-      certainty: finding.certaintyAsCause,
-      text: wording.localized(finding.title),
-      then: Array(StatementBuilder(wording).sentences(.explanation, of: finding).prefix(limit)),
-      evidence: finding.evidence)
+      label: label, certainty: finding.certaintyAsCause,
+      statements: [explain(wording.localized(finding.title))] + text, evidence: finding.evidence)
   }
 
   // MARK: mechanisms
@@ -154,7 +140,7 @@ struct IncidentCause {
     var items = Array(all.prefix(Self.maxMechanisms))
     for item in all.dropFirst(Self.maxMechanisms) {
       let text = words(item.label(item.certainty)) + words.gap + item.statements[0].text
-      items[Self.maxMechanisms - 1].statements.append(Statement(.explanation, text))
+      items[Self.maxMechanisms - 1].statements.append(explain(text))
     }
     return items
   }
@@ -170,14 +156,9 @@ struct IncidentCause {
     case .requestFailed where incident.nodeProblems.isEmpty: return nil
     default: break
     }
-    return HarmWording(wording).explanation(of: harm).map {
-      Item(
-        label: WordingRootCause.lasted, certainty: .ofInferredCause, text: $0,
-        evidence: Array(
-          (row.mechanism == .requestFailed
-            ? operation?.evidence ?? [] : wording.facts.evidence(near: row)).prefix(1)
-        ))
-    }
+    guard let text = HarmWording(wording).explanation(of: harm) else { return nil }
+    let evidence = row.mechanism == .requestFailed ? operation?.evidence : facts.evidence(near: row)
+    return Item(statements: [explain(text)], evidence: [evidence?.first].compactMap(\.self))
   }
 
   /// Nil unless the same Raft outage explains all these rows.
@@ -188,39 +169,28 @@ struct IncidentCause {
     let nodes = wording.enumeration(outage.nodes.affected)
     let duration = RoundedDuration(to - from, wholeSeconds: true)
     let isReceiver = outage.nodes.affected.contains { $0 == operation.requestedAt?.node }
-    let text: WordingRootCause =
-      isReceiver
-      ? .receiverNeedsLeader(duration: duration, nodes: nodes)
-      : .stateNeedsLeader(duration: duration, nodes: nodes)
-    return Item(
-      label: WordingRootCause.lasted, certainty: .ofInferredCause, text: words(text),
-      evidence: outage.evidence)
+    let text = isReceiver ? WordingRootCause.receiverNeedsLeader : WordingRootCause.stateNeedsLeader
+    return Item(statements: [explain(text(duration, nodes))], evidence: outage.evidence)
   }
 
   /// Why the instance of an operation was listed again.
   private func reappearance(after operation: Facts.Operation) -> Item? {
     guard let finding = incident.reappearance(of: operation.guess.subject) else { return nil }
     var item = item(WordingRootCause.returned, finding)
-    let nodes = wording.enumeration(finding.nodes.affected)
+    let affected = finding.nodes.affected
+    let nodes = wording.enumeration(affected)
     let instance = wording.instanceName(finding.subject)
     switch finding.knownRule {
-    case .undoneByPeer:
-      let isLate = incident.raftOutage(of: finding.nodes.affected, after: operation) != nil
-      let cause: WordingRootCause =
-        isLate ? .stateCameLater(nodes: nodes) : .oldCopy(instance: instance, nodes: nodes)
-      item.statements = [Statement(.explanation, words(cause))]
+    case .undoneByPeer where incident.raftOutage(of: affected, after: operation) != nil:
+      item.statements = [explain(.stateCameLater(nodes: nodes))]
+    case .undoneByPeer: item.statements = [explain(.oldCopy(instance: instance, nodes: nodes))]
     case .heartbeatAfterOffline where operation.guess.kind != .offline:
-      item.statements = [
-        Statement(.explanation, words(WordingRootCause.heartbeat(instance: instance)))
-      ]
+      item.statements = [explain(.heartbeat(instance: instance))]
     default: break
     }
     // The finding cites the request first; its entry in the differential cites the return.
-    if let cause = operation.differential.first(where: { $0.cause.rawValue == finding.rule }),
-      !cause.evidence.isEmpty
-    {
-      item.evidence = cause.evidence
-    }
+    let cause = operation.differential.first { $0.cause.rawValue == finding.rule }
+    if let evidence = cause?.evidence, !evidence.isEmpty { item.evidence = evidence }
     return item
   }
 
@@ -228,32 +198,31 @@ struct IncidentCause {
   private func failedCalls() -> Item? {
     guard let finding = incident.mainCalls, let calls = finding.calls else { return nil }
     var item = item(WordingRootCause.callsFailed, finding)
+    item.statements.removeFirst()
+    guard incident.kind == .failedCalls else { return item }
     // The summary of such an incident has the history, but not how Nacos and its clients work.
-    let mechanisms = (incident.kind == .failedCalls ? calls.causes : []).map {
-      Statement(.explanation, words(mechanism(of: $0, in: calls)), topic: .mechanism($0))
+    let consumer = calls.consumer
+    let service = wording.targets(of: [calls])
+    let mechanisms = calls.causes.map { cause in
+      let text: WordingRootCause =
+        switch cause {
+        case .notNoticed: .notNoticed(service: service)
+        case .nodeBehind: .nodeLagged(consumer: consumer)
+        case .consumerDisconnected: .consumerDisconnected(consumer: consumer, service: service)
+        case .balancerCache: .balancerCache(consumer: consumer)
+        case .stillRegistered: .stillRegistered(consumer: consumer, service: service)
+        case .noInstance: .noInstance(consumer: consumer, service: service)
+        }
+      return Statement(.explanation, words(text), topic: .mechanism(cause))
     }
-    item.statements.replaceSubrange(..<1, with: mechanisms)
+    item.statements = mechanisms + item.statements
     return item
-  }
-
-  private func mechanism(of cause: Facts.FailedCalls.Cause, in calls: Facts.FailedCalls)
-    -> WordingRootCause
-  {
-    let (consumer, service) = (calls.consumer, wording.targets(of: [calls]))
-    return switch cause {
-    case .notNoticed: .notNoticed(service: service)
-    case .nodeBehind: .nodeLagged(consumer: consumer)
-    case .consumerDisconnected: .consumerDisconnected(consumer: consumer, service: service)
-    case .balancerCache: .balancerCache(consumer: consumer)
-    case .stillRegistered: .stillRegistered(consumer: consumer, service: service)
-    case .noInstance: .noInstance(consumer: consumer, service: service)
-    }
   }
 
   // MARK: ruled out
 
   private func ruledOut() -> Item? {
-    guard let ruledOut = RuledOutCauses(incident, in: wording.facts) else { return nil }
+    guard let ruledOut = RuledOutCauses(incident, in: facts) else { return nil }
     let instance = wording.instanceName(ruledOut.subject)
     let suspects = ruledOut.suspects.map { suspect -> WordingRootCause in
       switch suspect {
@@ -265,9 +234,7 @@ struct IncidentCause {
       case .failedRequest(let node): .failedRequest(node: node)
       }
     }
-    return Item(
-      label: { _ in .ruledOut }, certainty: .ruledOut,
-      text: suspects.map { words($0) }.joined(separator: words.itemSemicolon) + words.stop,
-      evidence: ruledOut.evidence)
+    let text = suspects.map { words($0) }.joined(separator: words.itemSemicolon) + words.stop
+    return Item(label: { _ in .ruledOut }, statements: [explain(text)], evidence: ruledOut.evidence)
   }
 }

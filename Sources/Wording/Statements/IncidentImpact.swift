@@ -1,68 +1,60 @@
 import Primitives
 
 /// The harm of an incident besides its `ImpactTable`: failed calls and requests, the lists of consumers, and outages.
-struct IncidentImpact {
-  private let incident: Incident
-  private let wording: Wording
-  private var words: Localizer { wording.words }
+struct IncidentImpact: IncidentPart {
+  let incident: Incident
+  let wording: Wording
 
-  init(_ incident: Incident, _ wording: Wording) {
-    self.incident = incident
-    self.wording = wording
-  }
-
+  /// One list item each for what consumers saw, what was missing, and the fault itself.
   var statements: [Statement] {
-    let topics: [[RichText]] = [
-      [lowerBound()] + failedCalls()
-        + staleConsumers(wording.facts.instanceHistories(of: incident))
-        + failedRequests(),
-      DropWording(wording).ongoing(incident.drops) + emptyNamespaces() + emptyServices()
-        + otherEmptyServices()
-        + departedInstances() + [
-          hiddenInstances(), DropWording(wording).lost(incident.drops), unnamedHosts(),
-        ],
-      disconnectedClients() + [outage()],
+    let drops = DropWording(wording)
+    let ofConsumers = [lowerBound(), failedCalls(), staleConsumers(), failedRequests()]
+    let ofInstances = [
+      drops.ongoing(incident.drops), emptyNamespaces(), emptyServices(), otherEmptyServices(),
+      departedInstances(), hiddenInstances(), [drops.lost(incident.drops)], unnamedHosts(),
     ]
-    var items = topics.map { $0.filter { !$0.isEmpty } }.filter { !$0.isEmpty }
+    var items = [ofConsumers, ofInstances, [disconnectedClients(), [outages()]]]
+      .map { $0.joined().filter { !$0.isEmpty } }.filter { !$0.isEmpty }
     if items.isEmpty, incident.harm.isEmpty { items = [[unknownImpact()]] }
     return items.enumerated().flatMap { $1.map { Statement(.impact, $0) }.asItem($0) }
   }
 
-  private func lowerBound() -> RichText {
-    guard incident.harm.isWidespread, wording.facts.input.hasRecords else { return RichText() }
-    if incident.operations.contains(where: \.isUnnamedFailure) {
-      return words(WordingImpact.atLeastRequests)
-    }
-    return incident.harm.mayBeUndercounted ? words(WordingImpact.atLeast) : RichText()
+  private func say(_ message: WordingImpact) -> RichText { words(message) }
+
+  private func lowerBound() -> [RichText] {
+    guard incident.harm.isWidespread, facts.input.hasRecords else { return [] }
+    if incident.operations.contains(where: \.isUnnamedFailure) { return [say(.atLeastRequests)] }
+    return incident.harm.mayBeUndercounted ? [say(.atLeast)] : []
   }
 
   // MARK: consumers
 
   private func disconnectedClients() -> [RichText] {
-    incident.nodeProblems.filter {
-      $0.kind == .clientsCut && $0.isOver && !$0.isFromAnswers
-        && $0.nodes.count == wording.facts.nodes.count
-    }
-    .prefix(1).map { words(WordingImpact.clientsCut(duration: duration([$0.end - $0.start]))) }
+    let cuts = incident.nodeProblems.filter { $0.kind == .clientsCut && $0.isOver }
+    let cut = cuts.first { !$0.isFromAnswers && $0.nodes.count == facts.nodes.count }
+    guard let cut else { return [] }
+    return [say(.clientsCut(duration: wording.lasting([cut.end - cut.start])))]
   }
 
   /// The consumers whose own logs show a withdrawn instance, for the first instance that has any.
-  private func staleConsumers(_ timelines: [Facts.Timeline]) -> [RichText] {
-    for timeline in timelines where !timeline.consumers.isEmpty {
+  private func staleConsumers() -> [RichText] {
+    for timeline in facts.instanceHistories(of: incident) where !timeline.consumers.isEmpty {
       let withdrawn = timeline.withdrawnPeriods
       let stale = timeline.consumers.map { consumer in
-        let periods = consumer.stalePeriods(withdrawn, end: wording.lastMoment)
-        return (name: consumer.name, periods: periods)
+        (name: consumer.name, periods: consumer.stalePeriods(withdrawn, end: wording.lastMoment))
       }.filter { $0.periods.contains { incident.overlaps(from: $0.from, to: $0.to) } }
       guard !stale.isEmpty else { continue }
+      let instance = wording.instanceName(timeline.subject)
       return stale.grouped { $0.periods.last?.to == nil }.map { alike in
-        let totals = alike.map { $0.periods.map { ($0.to ?? $0.from) - $0.from }.reduce(0, +) }
         let names = wording.enumeration(alike.map(\.name))
-        let instance = wording.instanceName(timeline.subject)
-        return words(
-          alike[0].periods.last?.to == nil
-            ? WordingImpact.consumersKeep(instance: instance, names: names)
-            : .consumersKept(duration: duration(totals), instance: instance, names: names))
+        guard alike[0].periods.last?.to != nil else {
+          return say(.consumersKeep(instance: instance, names: names))
+        }
+        let totals = alike.map { consumer in
+          consumer.periods.map { Facts.Interval(from: $0.from, to: $0.to).durationMs }.reduce(0, +)
+        }
+        let duration = wording.lasting(totals)
+        return say(.consumersKept(duration: duration, instance: instance, names: names))
       }
     }
     return []
@@ -71,48 +63,44 @@ struct IncidentImpact {
   // MARK: failures
 
   private func failedCalls() -> [RichText] {
-    let calls = incident.findings.compactMap(\.calls)
+    let calls = incident.failedCalls
     guard !calls.isEmpty else {
-      return incident.harm.isEmpty
-        ? [] : [words(wording.facts.applications.isEmpty ? WordingImpact.callsUnknown : .noCalls)]
+      if incident.harm.isEmpty { return [] }
+      return [say(facts.applications.isEmpty ? .callsUnknown : .noCalls)]
     }
     let totals = calls.grouped(by: \.consumer)
       .map { (name: $0[0].consumer, count: $0.map(\.count).reduce(0, +)) }
       .sorted { $0.count > $1.count }
-    let shares = abbreviated(totals, separator: words.listComma) {
-      words(WordingImpact.share(consumer: $0.name, count: $0.count))
-    }
-    let (count, services) = (incident.findings.callCount, wording.targets(of: calls))
+    let count = incident.findings.callCount
+    let services = wording.targets(of: calls)
     let time = span(calls.flatMap { [$0.first, $0.last] })
-    let text: WordingImpact =
-      totals.count == 1
-      ? .callsOfOne(consumer: totals[0].name, count: count, services: services, time: time)
-      : .calls(count: count, services: services, shares: shares, time: time)
-    return [words(text)]
+    guard totals.count > 1 else {
+      let name = totals[0].name
+      return [say(.callsOfOne(consumer: name, count: count, services: services, time: time))]
+    }
+    let shares = abbreviated(totals) { say(.share(consumer: $0.name, count: $0.count)) }
+    return [say(.calls(count: count, services: services, shares: shares, time: time))]
   }
 
   private func failedRequests() -> [RichText] {
     var sentences: [RichText] = []
-    let failed = incident.operations.filter { $0.status ?? 200 >= 400 }
+    let failed = incident.operations.filter(\.wasRejected)
     if !failed.isEmpty {
-      let nodes = wording.enumeration(
-        failed.compactMap { ($0.requestedAt ?? $0.executedAt)?.node })
+      let nodes = wording.enumeration(failed.compactMap(\.entryNode))
       let time = span(failed.compactMap(\.began))
-      sentences.append(
-        words(WordingImpact.requests(count: failed.count, nodes: nodes, time: time)))
+      sentences.append(say(.requests(count: failed.count, nodes: nodes, time: time)))
     }
-    let leaderless = incident.faults(.raftNoLeader).compactMap { $0.measured[.leaderlessMs] }
-    if leaderless.contains(where: { $0 > Facts.Timeline.usualDelayMs }) {
-      sentences.append(
-        words(
-          WordingImpact.noLeader(
-            duration: duration(leaderless), nodes: nodes(of: incident.faults(.raftNoLeader)))))
+    let leaderless = incident.faults(.raftNoLeader)
+    let times = leaderless.compactMap { $0.measured[.leaderlessMs] }
+    if times.contains(where: { $0 > Facts.Timeline.usualDelayMs }) {
+      let nodes = wording.enumeration(leaderless.flatMap(\.nodes.affected))
+      sentences.append(say(.noLeader(duration: wording.lasting(times), nodes: nodes)))
     }
     let pushes = incident.faults(.pushFailed).filter { $0.subscriber != nil }
     if !pushes.isEmpty {
       let hosts = wording.enumeration(pushes.compactMap(\.subscriber))
-      sentences.append(
-        words(WordingImpact.notPushed(names: hosts, nodes: nodes(of: pushes))))
+      let nodes = wording.enumeration(pushes.flatMap(\.nodes.affected))
+      sentences.append(say(.notPushed(names: hosts, nodes: nodes)))
     }
     return sentences
   }
@@ -121,28 +109,25 @@ struct IncidentImpact {
 
   /// How the emptied services are spread, if over several namespaces.
   private func emptyNamespaces() -> [RichText] {
-    let spaces = incident.harm.emptiness.instances.compactMap {
-      $0[0].subject.listedService.namespace
-    }.sorted().grouped(by: \.self)
+    let services = incident.harm.emptiness.instances.map { $0[0].subject.listedService }
+    let spaces = services.compactMap(\.namespace).sorted().grouped(by: \.self)
     guard spaces.count > 1 else { return [] }
-    let shares = abbreviated(spaces, separator: words.listComma) {
-      words(WordingImpact.inNamespace(count: $0.count, name: words.code($0[0])))
-    }
-    return [words(WordingImpact.emptyNamespaces(shares: shares))]
+    let shares = abbreviated(spaces) { say(.inNamespace(count: $0.count, name: words.code($0[0]))) }
+    return [say(.emptyNamespaces(shares: shares))]
   }
 
   private func emptyServices() -> [RichText] {
     incident.emptyServicesWithoutRows.grouped(by: \.healed).map { alike in
       let starts = alike.compactMap(\.lastEmptiedAt).sorted()
-      var time = duration(alike.compactMap { $0.measured[.emptyMs] })
+      var time = wording.lasting(alike.compactMap { $0.measured[.emptyMs] })
       if alike.contains(where: { $0.measured[.count] ?? 1 > 1 }) {
-        time = words(WordingImpact.lastTime(duration: time))
+        time = say(.lastTime(duration: time))
       }
       let names = names(alike.map(\.subject.serviceOnly))
       return switch alike[0].healed {
-      case true?: words(WordingImpact.wereEmpty(duration: time, names: names))
-      case false?: words(WordingImpact.areEmpty(names: names, time: span(starts.suffix(1))))
-      case nil: words(WordingImpact.mayBeEmpty(names: names, time: span(starts)))
+      case true?: say(.wereEmpty(duration: time, names: names))
+      case false?: say(.areEmpty(names: names, time: span(starts.suffix(1))))
+      case nil: say(.mayBeEmpty(names: names, time: span(starts)))
       }
     }
   }
@@ -151,98 +136,79 @@ struct IncidentImpact {
     let issues = incident.otherEmptyServices
     guard let since = issues.compactMap(\.since).max() else { return [] }
     let names = names(issues.map(\.subject.serviceOnly))
-    return [words(WordingImpact.areEmpty(names: names, time: span([since])))]
+    return [say(.areEmpty(names: names, time: span([since])))]
   }
 
-  private func hiddenInstances() -> RichText {
-    let subjects = incident.faults(.offlineInherited).filter(\.isOngoing).map(\.subject).filter {
-      $0.service != nil || $0.ip != nil
-    }
-    return subjects.isEmpty ? RichText() : words(WordingImpact.noTraffic(names: names(subjects)))
+  private func hiddenInstances() -> [RichText] {
+    let hidden = incident.faults(.offlineInherited).filter { $0.isOngoing && $0.subject.isNamed }
+    return hidden.isEmpty ? [] : [say(.noTraffic(names: names(hidden.map(\.subject))))]
   }
 
   /// The dead hosts that the table lacks.
-  private func unnamedHosts() -> RichText {
-    let hosts = incident.faults(.deadConnection).flatMap(\.instances).map(\.subject).filter {
-      $0.service == nil
-    }
-    return hosts.isEmpty
-      ? RichText() : words(WordingImpact.unnamedHosts(count: hosts.count, names: names(hosts)))
+  private func unnamedHosts() -> [RichText] {
+    let dead = incident.faults(.deadConnection).flatMap(\.instances).map(\.subject)
+    let hosts = dead.filter { $0.service == nil }
+    return hosts.isEmpty ? [] : [say(.unnamedHosts(count: hosts.count, names: names(hosts)))]
   }
 
   private func departedInstances() -> [RichText] {
     guard let departure = incident.departure else { return [] }
     return departure.instances.grouped { $0.returnedAt == nil }.map { alike in
       let names = names(alike.map(\.subject.serviceOnly))
-      let time = duration(alike.map { ($0.returnedAt ?? $0.leftAt) - $0.leftAt })
-      return words(
-        alike[0].returnedAt == nil
-          ? WordingImpact.hostLeft(host: departure.host, names: names)
-          : .hostReturned(duration: time, host: departure.host, names: names))
+      let times = alike.compactMap { instance in instance.returnedAt.map { $0 - instance.leftAt } }
+      guard !times.isEmpty else { return say(.hostLeft(host: departure.host, names: names)) }
+      return say(
+        .hostReturned(duration: wording.lasting(times), host: departure.host, names: names))
     }
   }
 
   // MARK: the problem itself
 
-  private func outage() -> RichText {
-    func length(_ one: Facts.NodeProblem) -> Int64 {
-      one.interval.from.map { (one.interval.to ?? $0) - $0 } ?? 0
-    }
-    let outages = incident.nodeProblems.filter {
-      [.down, .paused, .silent].contains($0.kind) && !$0.hasLeft
-        && (!$0.isOver || length($0) >= CivilCalendar.second)
+  private func outages() -> RichText {
+    let outages = incident.nodeProblems.filter { problem in
+      guard [.down, .paused, .silent].contains(problem.kind), !problem.hasLeft else { return false }
+      return !problem.isOver || problem.interval.durationMs >= CivilCalendar.second
     }
     return outages.grouped(by: \.isOver).map { alike in
-      let nodes = wording.enumeration(alike.flatMap(\.nodes))
-      let isOver = alike[0].isOver
-      let isRepeated = alike.grouped(by: \.nodes).allSatisfy {
-        $0.count > 1 || $0[0].isIntermittent
-      }
-      let past: WordingImpact =
-        isRepeated
-        ? .wasUnavailableAtTimes(nodes: nodes)
-        : alike.count > 1 && zip(alike, alike.dropFirst()).allSatisfy { $0.end <= $1.start }
-          ? .wasUnavailableInTurn(duration: duration(alike.map(length)), nodes: nodes)
-          : .wasUnavailable(duration: duration(alike.map(length)), nodes: nodes)
-      return wording.sentence(
-        words(isOver ? past : .isUnavailable(nodes: nodes)),
-        during: Facts.Interval(around: alike.map(\.interval)), isOver: isOver)
+      let period = Facts.Interval(around: alike.map(\.interval))
+      return wording.sentence(say(unavailability(alike)), during: period, isOver: alike[0].isOver)
     }.joined(separator: words.gap)
+  }
+
+  private func unavailability(_ alike: [Facts.NodeProblem]) -> WordingImpact {
+    let nodes = wording.enumeration(alike.flatMap(\.nodes))
+    guard alike[0].isOver else { return .isUnavailable(nodes: nodes) }
+    if alike.grouped(by: \.nodes).allSatisfy({ $0.count > 1 || $0[0].isIntermittent }) {
+      return .wasUnavailableAtTimes(nodes: nodes)
+    }
+    let duration = wording.lasting(alike.map(\.interval.durationMs))
+    if alike.count > 1, zip(alike, alike.dropFirst()).allSatisfy({ $0.end <= $1.start }) {
+      return .wasUnavailableInTurn(duration: duration, nodes: nodes)
+    }
+    return .wasUnavailable(duration: duration, nodes: nodes)
   }
 
   /// Silent logs do not prove that nobody was harmed, so this is no all-clear.
   private func unknownImpact() -> RichText {
     if let main = incident.mainFinding, main.isFromAnswers { return wording.localized(main.text) }
-    return wording.sentence(words(WordingImpact.notShown), during: incident)
+    return wording.sentence(say(.notShown), during: incident)
   }
 
   // MARK: formatting
 
-  private func duration(_ milliseconds: [Int64]) -> RichText { wording.lasting(milliseconds) }
-
   private func span(_ times: [Int64]) -> RichText {
-    guard let from = times.min(), wording.clock.isKnown(from) else {
-      return words(WordingAnswer.noTime)
-    }
-    return wording.clock.span(Facts.Interval(from: from, to: times.max()))
-  }
-
-  private func nodes(of findings: [Facts.Finding]) -> NameList {
-    wording.enumeration(findings.flatMap(\.nodes.affected))
+    guard let from = times.min(), clock.isKnown(from) else { return words(WordingAnswer.noTime) }
+    return clock.span(Facts.Interval(from: from, to: times.max()))
   }
 
   private func names(_ subjects: [Facts.Subject]) -> RichText {
-    abbreviated(subjects.grouped(by: \.short), separator: words.listComma) {
-      wording.subject($0[0].short)
-    }
+    abbreviated(subjects.map(\.short).distinct, wording.subject)
   }
 
   /// Describes the first few elements and counts the rest.
-  private func abbreviated<Element>(
-    _ all: [Element], separator: RichText, _ describe: (Element) -> RichText
-  ) -> RichText {
+  private func abbreviated<Item>(_ all: [Item], _ describe: (Item) -> RichText) -> RichText {
     let limit = Wording.maxNames + 1
     let texts = all.enumerated().map { $0 < limit ? describe($1) : RichText() }
-    return wording.abbreviatedList(texts, limit, separator: separator)
+    return wording.abbreviatedList(texts, limit, separator: words.listComma)
   }
 }

@@ -6,47 +6,53 @@ extension IncidentSummaryBuilder {
 
   /// One sentence with the first task and, after a node problem, the step against its cause.
   func nextStep() -> RichText {
-    let task = incident.tasks.first
-    let steps: [RichText?]
-    if let problem = incident.mainProblem {
-      let own = step(for: problem)
-      // Requests cannot fix anything while the problem lasts.
-      steps = problem.isOver ? [(own == nil ? task : urgentTask).flatMap(step), own] : [own]
-    } else if let host = incident.host.map(words.code) {
-      steps = [say(incident.isOver ? .findOutHost(host: host) : .checkHost(host: host))]
-    } else if incident.kind == .failedCalls {
-      steps = [incident.mainFinding.flatMap(step)]
-    } else if incident.kind == .operation {
-      let open = incident.tasks.first(where: \.isAboutOperation)
-      steps = [open.flatMap(step) ?? incident.mainFinding.flatMap(step) ?? task.flatMap(step)]
-    } else {
-      steps = [
-        task.flatMap(step) ?? firstSentence(of: hasTotals ? incident.preventions.first : nil)
-          ?? incident.mainFinding.flatMap(step)
-      ]
-    }
-    var known = steps.compactMap(\.self)
-    if known.isEmpty, let step = firstSentence(of: incident.preventions.first) {
-      known = [step]
-    } else if known.isEmpty, incident.nodeProblems.isEmpty {
-      let faults = incident.findings.borrowed.filter {
-        $0.isAboutInstance && $0.severity >= .warning
-      }
-      known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
-    }
-    guard let first = known.first else { return RichText() }
+    var steps = mainSteps().compactMap(\.self)
+    if steps.isEmpty, let step = fallbackStep() { steps = [step] }
+    guard let first = steps.first else { return RichText() }
     guard incident.tasks.isEmpty, incident.isOver else {
-      return known.count == 1
-        ? say(.next(step: first)) : say(.nextTwo(other: known[1], step: first))
+      return say(steps.count > 1 ? .nextTwo(other: steps[1], step: first) : .next(step: first))
     }
     // Calls that failed for a reason of their own would fail again after the node is fixed.
     if incident.mainProblem != nil, let main = incident.mainCalls,
-      main.calls?.has(.nodeBehind) == false
+      main.calls?.has(.nodeBehind) == false, let step = step(for: main)
     {
-      known += step(for: main).map { [$0] } ?? []
+      steps.append(step)
     }
-    let all = known.joined(separator: words.semicolon)
+    let all = steps.joined(separator: words.semicolon)
     return words(WordingVerdict.againstRepeat(step: all)) + words.stop
+  }
+
+  /// At most two steps; nil stands for a part of the incident that has no advice.
+  private func mainSteps() -> [RichText?] {
+    let task = incident.tasks.first
+    if let problem = incident.mainProblem {
+      let own = step(for: problem)
+      // Requests cannot fix anything while the problem lasts.
+      guard problem.isOver else { return [own] }
+      guard let own else { return [task.flatMap(step)] }
+      return [urgentTask.flatMap(step), own]
+    }
+    if let host = incident.host.map(words.code) {
+      return [say(incident.isOver ? .findOutHost(host: host) : .checkHost(host: host))]
+    }
+    lazy var ofFinding = incident.mainFinding.flatMap(step)
+    switch incident.kind {
+    case .failedCalls: return [ofFinding]
+    case .operation:
+      let open = incident.tasks.first(where: \.isAboutOperation)
+      return [open.flatMap(step) ?? ofFinding ?? task.flatMap(step)]
+    default:
+      if let step = task.flatMap(step) { return [step] }
+      if hasTotals, let step = firstSentence(of: incident.preventions.first) { return [step] }
+      return [ofFinding]
+    }
+  }
+
+  private func fallbackStep() -> RichText? {
+    if let step = firstSentence(of: incident.preventions.first) { return step }
+    guard incident.nodeProblems.isEmpty else { return nil }
+    let faults = incident.findings.borrowed.filter { $0.isAboutInstance && $0.severity >= .warning }
+    return faults.lazy.compactMap(step).first
   }
 
   private func step(for task: Diagnosis.Task) -> RichText? {
@@ -58,33 +64,28 @@ extension IncidentSummaryBuilder {
   }
 
   private func step(for problem: Facts.NodeProblem) -> RichText? {
-    if let error = incident.findings.borrowed.first(where: problem.isExplained) {
-      return step(for: error)
-    }
+    if let error = incident.reason(for: problem) { return step(for: error) }
     if problem.isOver, let upgrade = incident.bug?.prevention { return firstSentence(of: upgrade) }
     if problem.isOver, problem.kind == .oldMode {
       return firstSentence(of: WordingAction.keepData.message)
     }
     if problem.isPortStillClosed { return say(.openPort) }
-    if problem.isOver,
-      incident.maintenance?.isRollingRestart == true
-        || incident.maintenance != nil && !incident.preventions.isEmpty
-    {
-      return nil
+    if problem.isOver, let maintenance = incident.maintenance {
+      guard !maintenance.isRollingRestart, incident.preventions.isEmpty else { return nil }
     }
     if problem.isOver, let check = problem.checkOfClientPort { return firstSentence(of: check) }
-    let alike = incident.nodeProblems.filter { $0.sharedTitle == problem.sharedTitle }
-    let names = NodeProblemGroup.names(alike)
-    let shared = problem.namesAll(names) ? nil : problem.texts(forNodes: names.count).advice.first
-    return firstSentence(of: shared ?? problem.advice.first)
+    let names = NodeProblemGroup.names(incident.nodeProblems.filter(problem.sharesTitle))
+    if !problem.namesAll(names), let shared = problem.texts(forNodes: names.count).advice.first {
+      return firstSentence(of: shared)
+    }
+    return firstSentence(of: problem.advice.first)
   }
 
   private func step(for issue: Facts.UnresolvedIssue) -> RichText? {
-    let (what, nodes) = (name(issue.subject), NameList(issue.nodes))
+    let what = name(issue.subject)
     if issue.isLag {
-      return say(
-        incident.findings.borrowed.contains { $0.isRaftOutage }
-          ? .checkRaftPort(nodes: nodes, what: what) : .keepRunning(nodes: nodes, what: what))
+      let step = hasRaftOutage ? WordingSummary.checkRaftPort : WordingSummary.keepRunning
+      return say(step(NameList(issue.nodes), what))
     }
     let kind = incident.operations.first { $0.id == issue.operation }?.kind
     switch (issue.reason, kind) {
@@ -105,10 +106,9 @@ extension IncidentSummaryBuilder {
     case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
       say(.checkNodes(nodes: NameList(finding.nodes.affected)))
     case .operationFailed where finding.matches(.operationFailed, .main): say(.checkRequest)
-    default:
-      firstSentence(
-        of: (finding.isMalfunction && !finding.isOngoing ? finding.bug?.prevention : nil)
-          ?? finding.advice.first)
+    case _ where finding.isMalfunction && !finding.isOngoing:
+      firstSentence(of: finding.bug?.prevention ?? finding.advice.first)
+    default: firstSentence(of: finding.advice.first)
     }
   }
 

@@ -2,109 +2,163 @@ import Primitives
 
 // Summaries of an offline or removal that was late, failed or was undone.
 extension IncidentSummaryBuilder {
+  /// The nodes that missed an operation.
+  private struct Lag {
+    let operation: Facts.Operation
+    /// The effects on the nodes that certainly lagged or, if none did, on those that may have.
+    let effects: [Facts.NodeEffect]
+    let listings: [ListedTime]
+
+    var isCertain: Bool { effects.contains { $0.lag?.isCertain == true } }
+    var milliseconds: Int64 { effects.compactMap(\.lag?.milliseconds).max() ?? 0 }
+    var longestListing: ListedTime? { listings.max { $0.milliseconds < $1.milliseconds } }
+    var openListings: [ListedTime] { listings.filter { !$0.isOver } }
+    var isApplied: Bool { effects.allSatisfy { $0.state == .applied } }
+    var isStillLagging: Bool { effects.contains { $0.lag?.isOver == false } }
+    var isOver: Bool { listings.isEmpty ? !isStillLagging : openListings.isEmpty }
+  }
+
+  private var operationWording: OperationWording { OperationWording(wording) }
+
+  private func lag(of operation: Facts.Operation) -> Lag? {
+    let certain = operation.effects.filter { $0.lag?.isCertain == true }
+    let effects = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
+    guard !effects.isEmpty else { return nil }
+    let listings = wording.wrongListings(after: operation).filter { listing in
+      effects.contains { $0.node == listing.node } || listing.rows[0].mechanism == .oldConnection
+    }
+    let lag = Lag(operation: operation, effects: effects, listings: listings)
+    guard listings.isEmpty, lag.isCertain else { return lag }
+    // A node that applied the change late without listing the instance, as after a pause, is the least of the harm.
+    return lag.isApplied && incident.hurtInstances.isEmpty ? lag : nil
+  }
+
   /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
   func laggedOperation() -> Draft? {
     guard let operation = incident.operations.first,
-      let request = OperationWording(wording).request(of: operation)
+      let request = operationWording.request(of: operation), let lag = lag(of: operation)
     else { return nil }
-    let certain = operation.effects.filter { $0.lag?.isCertain == true }
-    let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
-    guard !lagging.isEmpty else { return nil }
     // A cause that is acknowledged in `--known` belongs to no incident.
     let problems =
       incident.nodeProblems.isEmpty ? wording.allFacts.nodeProblems : incident.nodeProblems
-    let cause = problems.first { one in lagging.contains { $0.lag?.cause == one.id } }
+    let cause = problems.first { problem in lag.effects.contains { $0.lag?.cause == problem.id } }
     // A node problem that does not explain the lag is the larger event.
     guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
-    let listings = wording.wrongListings(after: operation).filter { listing in
-      lagging.contains { $0.node == listing.node } || listing.rows[0].mechanism == .oldConnection
-    }
-    // A node that applied the change late without listing the instance, as after a pause, is the least of the harm.
-    let wasPaused = listings.isEmpty && !certain.isEmpty
-    if wasPaused,
-      !incident.hurtInstances.isEmpty || certain.contains(where: { $0.state != .applied })
-    {
-      return nil
-    }
-    let isOver =
-      (listings.isEmpty
-        ? lagging.allSatisfy { $0.lag?.isOver == true } : listings.allSatisfy(\.isOver))
-      && !incident.unresolvedIssues.contains { $0.operation == operation.id && $0.isCertain }
-    let subject = name(operation.subject)
-    var nodes = NameList(listings.isEmpty ? lagging.map(\.node) : listings.map(\.node))
-    let what = operation.subject.ip == nil ? say(.instanceOf(what: subject)) : subject
-    let done: WordingSummary =
-      operation.isOffline
-      ? .wasTakenOffline : operation.kind == .deregister ? .deregistered : .wasRemoved
 
-    let outcome = certain.isEmpty ? nil : outcome(of: operation, certain, listings, isOver: isOver)
-    let lag: WordingSummary =
-      if let time = outcome?.duration {
-        wasPaused ? .gotItLate(nodes: nodes, time: time) : .missedFor(nodes: nodes, time: time)
-      } else {
-        certain.isEmpty ? .mayHaveMissed(nodes: nodes) : .missed(nodes: nodes)
-      }
-    let missed = say(.but(other: lag, what: dated(request, operation.began)))
-    let isRaftPort =
-      cause?.kind == .portClosed && operation.isOffline
-      && incident.findings.borrowed.contains { $0.isRaftOutage }
-    let statements = [
-      Statement(.harm, explain(missed, on: lagging, by: cause)),
-      isRaftPort ? Statement(.cause, say(.raftPort)) : slowedLink, heartbeats(after: operation),
-      Statement(.state, appliedInTime(operation)), Statement(.state, outcome?.end ?? RichText()),
-      otherInstance(than: operation),
-    ]
-    if !certain.isEmpty, !isOver, case let holders = stillListing(operation), !holders.isEmpty {
-      nodes = NameList(holders)
-    }
-    let title: WordingSummary =
-      switch (certain.isEmpty, isOver, wasPaused) {
-      case (true, _, _): .mayShow(done: done, nodes: nodes, what: what)
-      case (_, false, _): .stillShows(done: done, nodes: nodes, what: what)
-      case (_, _, true): .learnedLate(done: done, nodes: nodes, what: what)
-      default: .keptShowing(done: done, nodes: nodes, what: what)
-      }
-    return Draft(
-      title: say(title), statements: statements,
-      evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
-        + lagging.flatMap(\.evidence),
+    let course = course(of: lag)
+    let evidence = [operation.evidence.first, cause?.evidence.first].compactMap(\.self)
+    var draft = Draft(
+      title: say(course.title), evidence: evidence + lag.effects.flatMap(\.evidence),
       covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
+    let missed = say(.but(other: course.miss, what: dated(request, at: operation.began)))
+    draft.add(.harm, explain(missed, on: lag.effects, by: cause))
+    if cause?.kind == .portClosed, operation.isOffline, hasRaftOutage {
+      draft.add(.cause, say(.raftPort))
+    } else {
+      addSlowedLink(to: &draft)
+    }
+    draft.add(.cause, heartbeats(after: operation))
+    draft.add(.state, appliedInTime(operation))
+    draft.add(.state, course.end)
+    let other = otherOpenInstance(than: operation) ?? otherHurtInstance(than: operation)
+    if let other { draft.statements.append(other) }
+    return draft
   }
 
-  /// The nodes that list the instance of an operation when the logs end.
-  private func stillListing(_ operation: Facts.Operation) -> [InputText] {
-    incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }?.nodes
-      ?? wording.wrongListings(after: operation).filter { !$0.isOver }.map(\.node)
+  var hasRaftOutage: Bool { incident.findings.borrowed.contains { $0.isRaftOutage } }
+
+  /// The title of a lag, the clause on the nodes that missed the operation, and a sentence on the end.
+  private typealias Course = (title: WordingSummary, miss: WordingSummary, end: RichText?)
+
+  private func course(of lag: Lag) -> Course {
+    let operation = lag.operation
+    let nodes = NameList(lag.listings.isEmpty ? lag.effects.map(\.node) : lag.listings.map(\.node))
+    var what = name(operation.subject)
+    if operation.subject.ip == nil { what = say(.instanceOf(what: what)) }
+    let done: WordingSummary =
+      switch operation.kind {
+      case _ where operation.isOffline: .wasTakenOffline
+      case .deregister: .deregistered
+      default: .wasRemoved
+      }
+    guard lag.isCertain else {
+      return (.mayShow(done: done, nodes: nodes, what: what), .mayHaveMissed(nodes: nodes), nil)
+    }
+    let issue = incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }
+    guard lag.isOver, issue == nil else {
+      let holders =
+        issue?.nodes ?? wording.wrongListings(after: operation).filter { !$0.isOver }.map(\.node)
+      let title = WordingSummary.stillShows(
+        done: done, nodes: holders.isEmpty ? nodes : NameList(holders), what: what)
+      return (title, .missed(nodes: nodes), state(of: lag))
+    }
+    guard let longest = lag.longestListing else {
+      let miss = WordingSummary.gotItLate(nodes: nodes, time: duration(lag.milliseconds))
+      return (.learnedLate(done: done, nodes: nodes, what: what), miss, end(of: lag))
+    }
+    let title = WordingSummary.keptShowing(done: done, nodes: nodes, what: what)
+    let length = duration(longest.milliseconds)
+    // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
+    if longest.rows.last?.isCutShort == true {
+      return (title, .missedFor(nodes: nodes, time: say(.atLeast(time: length))), nil)
+    }
+    let time =
+      longest.rows.count > 1
+      ? say(.onAndOff(time: length)) : wording.lasting(lag.listings.map(\.milliseconds))
+    return (title, .missedFor(nodes: nodes, time: time), end(of: lag))
+  }
+
+  /// Where the instance of a lag that is not over is listed when the logs end.
+  private func state(of lag: Lag) -> RichText? {
+    let open = lag.openListings
+    if lag.isStillLagging {
+      guard !open.isEmpty else { return nil }
+      let listed = isLive ? WordingSummary.listedSoFar : WordingSummary.stillListed
+      return say(listed(NameList(open.map(\.node)), wording.duration(of: open)))
+    }
+    let holders = open.filter { $0.rows.count == 1 }.map(\.node)
+    let neverLeft = lag.effects.filter { $0.state != .applied }.map(\.node).filter(holders.contains)
+    guard neverLeft.isEmpty else { return say(.stillOnline(nodes: NameList(neverLeft))) }
+    return say(isLive ? .listedAgainNow : .listedAgain)
+  }
+
+  /// When and how a lag ended.
+  private func end(of lag: Lag) -> RichText {
+    let end = lag.listings.end ?? lag.operation.began.map { $0 + lag.milliseconds }
+    // Its end is not that of the incident.
+    if let end, let last = incident.harm.interval.to, last - end > Facts.Timeline.usualDelayMs,
+      incident.wrongListings.allSatisfy(\.isOver), let time = time(last)
+    {
+      return words(WordingHarm.lastEnded(time: time))
+    }
+    let until = time(end) ?? "–"
+    let node = lag.longestListing?.node
+    let history = facts.instanceHistories(of: incident).first?.nodes.first { $0.node == node }
+    let text: WordingSummary =
+      switch history?.periods.first(where: { $0.from == end })?.state {
+      case .gone where lag.operation.isOffline: .listedUntilGone(end: until)
+      case _ where lag.isApplied: .caughtUp(end: until, nodes: NameList(lag.effects.map(\.node)))
+      default: .listedUntil(end: until)
+      }
+    return withDelayAfterFault(say(text), end: end)
   }
 
   /// The ids of the operation and of the findings on its instance.
   private func ids(about operation: Facts.Operation) -> [String] {
     let main = operation.subject
-    return [operation.id]
-      + ids {
-        $0.calls == nil && !$0.isStillEmpty && $0.subject.ip == main.ip
-          && $0.subject.service == main.service && [nil, main.port].contains($0.subject.port)
-      }
-  }
-
-  /// The second instance of the story: the one that the next step is about, or else any that was listed wrongly.
-  private func otherInstance(than operation: Facts.Operation) -> Statement {
-    let open = otherOpenInstance(than: operation)
-    let others = incident.harm.instances.filter {
-      !$0.contains { $0.operations.contains(operation.id) }
+    let findings = ids { finding in
+      (finding.subject.ip, finding.subject.service) == (main.ip, main.service)
+        && [nil, main.port].contains(finding.subject.port) && !finding.needsOwnMention
     }
-    guard open.text.isEmpty, others.count == 1, others[0].allSatisfy(\.isOver) else { return open }
-    return Statement(
-      .state, harmWording.totals(of: Harm(others[0])).joined(separator: words.gap),
-      topic: others[0][0].finding.map { .item($0) })
+    return [operation.id] + findings
   }
 
   /// Introduces the instance that the next step is about, unless it is that of the operation.
-  private func otherOpenInstance(than operation: Facts.Operation) -> Statement {
+  private func otherOpenInstance(than operation: Facts.Operation) -> Statement? {
     guard incident.mainProblem?.isOver != false, case .open(let issue)? = urgentTask?.source,
       !issue.subject.isSame(as: operation.subject)
-    else { return Statement(.state, RichText()) }
-    if issue.isCertain, issue.reason == .failed {
+    else { return nil }
+    if issue.isCertainFailure {
       return Statement(.state, say(.otherFailed(what: name(issue.subject))))
     }
     var statement = Statement(.state, wording.localized(issue.text))
@@ -112,17 +166,27 @@ extension IncidentSummaryBuilder {
     return statement
   }
 
-  private func appliedInTime(_ operation: Facts.Operation) -> RichText {
+  /// The only other instance that was listed wrongly, if that is over.
+  private func otherHurtInstance(than operation: Facts.Operation) -> Statement? {
+    let others = incident.harm.instances.filter { rows in
+      !rows.contains { $0.operations.contains(operation.id) }
+    }
+    guard others.count == 1, others[0].allSatisfy(\.isOver) else { return nil }
+    let text = harmWording.totals(of: Harm(others[0])).joined(separator: words.gap)
+    return Statement(.state, text, topic: others[0][0].finding.map { .item($0) })
+  }
+
+  private func appliedInTime(_ operation: Facts.Operation) -> RichText? {
     let others = operation.effects.filter { $0.lag == nil }
     let applied = others.filter { $0.state == .applied }
-    guard !applied.isEmpty else { return RichText() }
+    guard !applied.isEmpty else { return nil }
     let delays = applied.compactMap(\.delayMs?.high)
     let nodes = NameList(applied.map(\.node))
-    let seconds = max(1, ((delays.max() ?? 0) + 999) / 1_000)
-    var text = say(
-      delays.count == applied.count
-        ? .appliedWithin(nodes: nodes, seconds: seconds) : .applied(nodes: nodes))
-    let inferred = wording.facts.inferredNodes(of: operation)
+    var text = say(.applied(nodes: nodes))
+    if delays.count == applied.count, let longest = delays.max() {
+      text = say(.appliedWithin(nodes: nodes, seconds: max(1, (longest + 999) / 1_000)))
+    }
+    let inferred = facts.inferredNodes(of: operation)
     if !inferred.isEmpty { text += say(.alsoInferred(nodes: NameList(inferred))) }
     let unknown = others.filter { $0.state == .notEvaluable && !inferred.contains($0.node) }
     guard !unknown.isEmpty else { return text }
@@ -132,120 +196,61 @@ extension IncidentSummaryBuilder {
 
   private func explain(
     _ missed: RichText, on lagging: [Facts.NodeEffect], by problem: Facts.NodeProblem?
-  )
-    -> RichText
-  {
+  ) -> RichText {
     if let problem {
-      return wording.because(missed, cause(problem), problem.certainty(asCauseOf: lagging))
+      return wording.because(missed, becauseClause(problem), problem.certainty(asCauseOf: lagging))
     }
     let nodes = lagging.map(\.node)
-    let reason = incident.findings.borrowed.first { one in
-      one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
+    let reason = incident.findings.borrowed.first { finding in
+      guard finding.isReason else { return false }
+      return nodes.contains { finding.nodes.affected.contains($0) || finding.nodes.to == $0 }
     }
-    if let reason { return wording.because(missed, clause(reason.title), .ofInferredCause) }
+    if let reason { return wording.because(missed, words.clause(reason.title), .ofInferredCause) }
     // A filter may have removed the reason.
     return facts.filters.isEmpty ? say(.noCause(what: missed)) : missed
   }
 
-  /// For how long the lagging nodes listed the instance, if that has ended, and a sentence on the end.
-  private func outcome(
-    of operation: Facts.Operation, _ lagging: [Facts.NodeEffect], _ listings: [ListedTime],
-    isOver: Bool
-  ) -> (duration: RichText?, end: RichText) {
-    let lag = lagging.compactMap(\.lag?.milliseconds).max() ?? 0
-    let longest = listings.max { $0.milliseconds < $1.milliseconds }
-    let nodes = NameList(lagging.map(\.node))
-    guard isOver else {
-      let isLagging = lagging.contains { $0.lag?.isOver == false }
-      let holders = listings.filter { !$0.isOver && $0.periods.count == 1 }.map(\.node)
-      let neverLeft = lagging.filter { $0.state != .applied && holders.contains($0.node) }
-      if !isLagging, !neverLeft.isEmpty {
-        return (nil, say(.stillOnline(nodes: NameList(neverLeft.map(\.node)))))
-      }
-      guard isLagging else { return (nil, say(isLive ? .listedAgainNow : .listedAgain)) }
-      let open = listings.filter { !$0.isOver }
-      guard !open.isEmpty else { return (nil, RichText()) }
-      let (time, nodes) = (wording.duration(of: open), NameList(open.map(\.node)))
-      let listed: WordingSummary =
-        isLive ? .listedSoFar(nodes: nodes, time: time) : .stillListed(nodes: nodes, time: time)
-      return (nil, say(listed))
-    }
-    // A listing that continues into a shutdown has no end in the chart.
-    let ended = longest?.isOver == true ? longest : nil
-    var length = duration(ended?.milliseconds ?? lag)
-    let end = listings.compactMap(\.periods.last?.to).max() ?? operation.began.map { $0 + lag }
-    let until = time(end) ?? "–"
-    let next = wording.facts.instanceHistories(of: incident).first?.nodes.first {
-      $0.node == ended?.node
-    }?.periods.first { $0.from == end }
-    // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
-    if ended?.rows.last?.isCutShort == true { return (say(.atLeast(time: length)), RichText()) }
-    if ended?.periods.count ?? 0 > 1 {
-      length = say(.onAndOff(time: length))
-    } else if !listings.isEmpty {
-      length = wording.lasting(ended == nil ? [lag] : listings.map(\.milliseconds))
-    }
-    let wording: WordingSummary =
-      operation.isOffline && next?.state == .gone
-      ? .listedUntilGone(end: until)
-      : lagging.allSatisfy { $0.state == .applied }
-        ? .caughtUp(end: until, nodes: nodes) : .listedUntil(end: until)
-    // Its end is not that of the incident.
-    if let end, let last = incident.harm.interval.to,
-      last - end > Facts.Timeline.usualDelayMs, incident.wrongListings.allSatisfy(\.isOver),
-      let time = time(last)
-    {
-      return (length, words(WordingHarm.lastEnded(time: time)))
-    }
-    return (length, withDelayAfterFault(say(wording), end: end))
-  }
-
   /// Clears the usual suspect, if heartbeats followed or the instance came back, and the analysis has ruled it out.
-  private func heartbeats(after operation: Facts.Operation) -> Statement {
-    let isRuledOut = operation.differential.contains {
-      $0.cause == .heartbeatAfterOffline && $0.verdict == .ruledOut
+  private func heartbeats(after operation: Facts.Operation) -> RichText? {
+    let ruledOut = operation.differential.filter { $0.verdict == .ruledOut }.map(\.cause)
+    guard ruledOut.contains(.heartbeatAfterOffline), operation.isOffline, !operation.wasRejected
+    else { return nil }
+    let isSuspected = facts.findings.borrowed.contains { finding in
+      guard finding.subject.isSame(as: operation.subject) else { return false }
+      return finding.matches(.heartbeatAfterOffline) || finding.measured[.backAfterMs] != nil
     }
-    let applies = isRuledOut && operation.isOffline && operation.status ?? 200 < 400
-    let isSuspected =
-      applies
-      && wording.facts.findings.borrowed.contains {
-        ($0.matches(.heartbeatAfterOffline) || $0.measured[.backAfterMs] != nil)
-          && $0.subject.isSame(as: operation.subject)
-      }
-    return Statement(.cause, isSuspected ? say(.notHeartbeats) : RichText())
+    return isSuspected ? say(.notHeartbeats) : nil
   }
 
   /// Describes an operation that failed, had no effect or was undone.
   func failedOperation(_ operation: Facts.Operation) -> Draft? {
-    guard let main = incident.mainFinding,
-      let request = OperationWording(wording).request(of: operation)
-    else {
-      return nil
-    }
+    guard let main = incident.mainFinding, let request = operationWording.request(of: operation)
+    else { return nil }
     let open = incident.unresolvedIssues.first {
       $0.operation == operation.id && $0.kind == .stillShown
     }
-    let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
-    let result = [
-      dated(request, operation.began), OperationWording(wording).result(of: operation),
-    ]
-    let state = open.map {
-      $0.nodes.isEmpty ? RichText() : say(.stillOnline(nodes: NameList($0.nodes)))
-    }
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
-    var statements = [Statement(.harm, result.joined(separator: words.semicolon))]
-    statements +=
-      explanation(of: main).map { [Statement(.harm, $0)] }
-      ?? statementBuilder.sentences(.cause, of: main)
-    if mayBeHeartbeat { statements.append(heartbeats(after: operation)) }
-    statements += [
-      Statement(.state, state ?? leftAgain(main, after: operation)),
-      sameFor(alike.map(\.subject), besides: main.subject),
-    ]
-    return Draft(
-      title: title(of: main, isStillOnline: open != nil), statements: statements,
-      evidence: Array(operation.evidence.prefix(1)) + main.evidence,
+    var draft = Draft(
+      title: title(of: main, isStillOnline: open != nil),
+      evidence: operation.evidence.prefix(1) + main.evidence,
       covers: alike.map(\.id) + ids(about: operation))
+    let parts = [dated(request, at: operation.began), operationWording.result(of: operation)]
+    draft.add(.harm, parts.joined(separator: words.semicolon))
+    if let explanation = explanation(of: main) {
+      draft.add(.harm, explanation)
+    } else {
+      draft.statements += statementBuilder.sentences(.cause, of: main)
+    }
+    if !main.matches(.offlineInherited), !main.matches(.offlineForgotten, .v1) {
+      draft.add(.cause, heartbeats(after: operation))
+    }
+    if let open {
+      if !open.nodes.isEmpty { draft.add(.state, say(.stillOnline(nodes: NameList(open.nodes)))) }
+    } else if let end = end(of: main, after: operation) {
+      draft.add(.state, say(.stayedUntil(time: end)))
+    }
+    draft.add(.state, sameFor(alike.map(\.subject), besides: main.subject))
+    return draft
   }
 
   /// The result of an operation as a title, which is no more certain than the summary.
@@ -261,22 +266,16 @@ extension IncidentSummaryBuilder {
     return wording.localized(finding.title)
   }
 
-  private func leftAgain(_ finding: Facts.Finding, after operation: Facts.Operation) -> RichText {
+  /// When an instance that came back left the lists again.
+  private func end(of finding: Facts.Finding, after operation: Facts.Operation) -> RichText? {
     let listings = wording.wrongListings(after: operation)
-    if listings.allSatisfy(\.isOver), let end = time(listings.compactMap(\.periods.last?.to).max())
-    {
-      return say(.stayedUntil(time: end))
-    }
-    guard finding.healed == true, finding.measured[.backAfterMs] != nil,
-      let end = time(finding.interval.to)
-    else { return RichText() }
-    return say(.stayedUntil(time: end))
+    if listings.allSatisfy(\.isOver), let end = time(listings.end) { return end }
+    guard finding.healed == true, finding.measured[.backAfterMs] != nil else { return nil }
+    return time(finding.interval.to)
   }
 
   /// The result of an operation with its cause; nil if the finding's own text says it best.
   private func explanation(of finding: Facts.Finding) -> RichText? {
-    let back = finding.measured[.backAfterMs].map { say(.backAfter(time: duration($0))) }
-    var result = back ?? say(.back)
     let reason: WordingSummary
     switch (finding.knownRule, RuleVariant(rawValue: finding.variant)) {
     case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): reason = .byHeartbeat
@@ -286,11 +285,21 @@ extension IncidentSummaryBuilder {
     case (.undoneByPeer, .main): reason = .byOldCopy
     case (.undoneByPeer, .raft): reason = .byMissingState
     case (.offlineLostInBurst, _): reason = .byParallelChange
-    case (.deleteHadNoEffect, _): (result, reason) = (say(.notRemoved), .byGrpcClient)
-    case (.offlineInherited, .main):
-      (result, reason) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
+    case (.deleteHadNoEffect, _): reason = .byGrpcClient
+    case (.offlineInherited, .main): reason = .byKeptState
     default: return nil
     }
+    let result =
+      switch (finding.knownRule, finding.measured[.backAfterMs]) {
+      case (.deleteHadNoEffect, _): say(.notRemoved)
+      case (.offlineInherited, _): dated(say(.registeredOffline), at: finding.interval.from)
+      case (_, let delayMs?): say(.backAfter(time: duration(delayMs)))
+      case (_, nil): say(.back)
+      }
     return wording.because(result, say(reason), finding.verdict)
   }
+}
+
+extension [ListedTime] {
+  fileprivate var end: Int64? { compactMap(\.periods.last?.to).max() }
 }

@@ -10,15 +10,11 @@ extension IncidentSummaryBuilder {
 
   func totals() -> Draft {
     var draft = incident.mainProblem.map(nodeProblem) ?? totalsWithoutProblem()
-    draft.statements.append(Statement(.state, endOfHarm))
-    draft.covers += listingIDs
+    draft.add(.state, endOfHarm)
+    // The wrong listings account for their operations and findings.
+    let ids = incident.harm.rows.borrowed.map { $0.operations + [$0.finding].compactMap(\.self) }
+    draft.covers += ids.joined().distinct
     return draft
-  }
-
-  /// The ids of the findings and operations that the wrong listings account for.
-  var listingIDs: [String] {
-    incident.harm.rows.borrowed.map { $0.operations + [$0.finding].compactMap(\.self) }.joined()
-      .distinct
   }
 
   private func totalsWithoutProblem() -> Draft {
@@ -26,33 +22,28 @@ extension IncidentSummaryBuilder {
     let main = incident.mainFinding
     if incident.kind == .other, main?.matches(.wrongListing) == true {
       draft.title = words(WordingHarm.title)
-      draft.statements = [mainMechanism]
+      draft.statements = []
+      draft.add(.cause, incident.harm.byMechanism.lazy.compactMap(harmWording.explanation).first)
     } else if incident.kind == .other, main?.isStanding == true {
       return draft
     } else if incident.kind == .operation, let first = draft.statements.first {
       draft.statements[0].text = words(WordingHarm.example(what: first.text))
       draft.statements.removeAll { $0.role == .state }
     }
-    draft.statements.insert(
-      contentsOf: harmWording.totals(of: incident.harm).map { Statement(.harm, $0) }, at: 0)
+    let totals = harmWording.totals(of: incident.harm).map { Statement(.harm, $0) }
+    draft.statements = totals + draft.statements
     return draft
   }
 
-  private var mainMechanism: Statement {
-    Statement(
-      .cause, incident.harm.byMechanism.lazy.compactMap(harmWording.explanation).first ?? RichText()
-    )
-  }
-
-  private var endOfHarm: RichText {
-    let open = incident.harm.ongoing.instances
-    guard open.count <= (incident.nodeProblems.isEmpty ? 0 : failedRequests.count) else {
-      return words(
-        WordingHarm.stillWrong(count: open.count, names: names(open.map { $0[0].subject })))
+  private var endOfHarm: RichText? {
+    let open = incident.harm.ongoing.instances.map { $0[0].subject }
+    let statedCount = incident.nodeProblems.isEmpty ? 0 : failedRequests.count
+    guard open.count <= statedCount else {
+      return words(WordingHarm.stillWrong(count: open.count, names: names(open)))
     }
     guard !incident.unresolvedIssues.contains(where: { $0.isCertain && $0.kind == .stillShown }),
       let end = incident.harm.interval.to, let time = time(end)
-    else { return RichText() }
+    else { return nil }
     return withDelayAfterFault(words(WordingHarm.lastEnded(time: time)), end: end)
   }
 

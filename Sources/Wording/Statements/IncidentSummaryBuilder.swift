@@ -4,12 +4,17 @@ import Primitives
 struct IncidentSummaryBuilder {
   struct Draft {
     var title: RichText
-    var statements: [Statement]
-    var evidence: [String]
+    var statements: [Statement] = []
+    var evidence: [String] = []
     /// Ids of what the statements describe.
     var covers: [String] = []
     /// The id of a failed operation that they describe in full.
     var failedOperation: String?
+
+    /// Appends a statement, if there is something to say.
+    mutating func add(_ role: Statement.Role, _ text: RichText?, topic: Statement.Topic? = nil) {
+      if let text { statements.append(Statement(role, text, topic: topic)) }
+    }
   }
 
   let incident: Incident
@@ -20,6 +25,7 @@ struct IncidentSummaryBuilder {
   var words: Localizer { wording.words }
   var harmWording: HarmWording { HarmWording(wording) }
   var dropWording: DropWording { DropWording(wording) }
+  var similarWording: SimilarFindingsWording { SimilarFindingsWording(wording) }
   var statementBuilder: StatementBuilder { StatementBuilder(wording) }
 
   func draft() -> Draft { hasTotals ? totals() : story() }
@@ -42,90 +48,88 @@ struct IncidentSummaryBuilder {
 
   /// The cause followed by the harm: the number of instances that it hurt, or what happened to the only one.
   func title(_ draft: Draft) -> RichText {
-    guard
-      let cause = incident.mainProblem.map(title(ofProblem:))
-        ?? incident.titleOfDifferences.map(wording.localized)
-    else { return hasTotals ? words(incident.withHarm(draft.title)) : draft.title }
-    return incident.hurtInstances.count > 1 || draft.title == cause
-      ? words(incident.withHarm(cause)) : cause + words.semicolon + draft.title
+    let differences = incident.titleOfDifferences.map(wording.localized)
+    guard let cause = incident.mainProblem.map(title(ofProblem:)) ?? differences else {
+      return hasTotals ? words(incident.withHarm(draft.title)) : draft.title
+    }
+    let isCounted = incident.hurtInstances.count > 1 || draft.title == cause
+    return isCounted ? words(incident.withHarm(cause)) : cause + words.semicolon + draft.title
+  }
+
+  /// The statements of the draft and those that any summary can have, in the order of their roles.
+  func statements(_ draft: Draft) -> [Statement] {
+    var draft = draft
+    if let calls = failedCalls() { draft.statements.insert(Statement(.harm, calls), at: 0) }
+    // A live message has no list of tasks, which would name the bug.
+    if isLive { draft.add(.cause, (incident.malfunction?.bug?.sentence).map(wording.localized)) }
+    draft.add(.state, dropWording.lost(incident.drops))
+    draft.add(.state, safeToDeploy)
+    draft.add(.step, nextStep())
+    return draft.statements.filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
   }
 
   /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.
   var explainedFindings: [Facts.Finding] {
     guard ![.loggedError, .emptyService].contains(incident.kind) else { return [] }
-    return incident.findings.borrowed.filter {
-      $0.calls == nil && !$0.isStillEmpty
-        && ($0.severity < .warning || $0.isLoggedError && !$0.isOngoing)
+    return incident.findings.borrowed.filter { finding in
+      guard !finding.needsOwnMention else { return false }
+      return finding.severity < .warning || finding.isLoggedError && !finding.isOngoing
     }
   }
 
   // MARK: failed calls
 
-  /// The number, time and cause of the incident's failed calls, which lead any summary; empty if there are none.
-  func failedCalls() -> [Statement] {
-    let all = incident.findings.borrowed.filter { $0.calls != nil }
-    guard let main = incident.mainCalls?.calls else { return [] }
+  /// The number, time and cause of the incident's failed calls, which lead any summary.
+  private func failedCalls() -> RichText? {
+    guard let main = incident.mainCalls?.calls else { return nil }
+    let all = incident.findingsOnCalls
     var text = failedCallCount
-    if incident.occurrences > 1 {
-      text = say(.inOutages(count: incident.occurrences, what: text))
-    }
-    text = dated(
-      text, Facts.Interval(around: all.map(\.interval)), isOver: !all.contains(where: \.isOngoing))
-    if let (cause, clause) = mainCause(of: main) {
-      let rest = all.compactMap(\.calls).filter { !$0.has(cause) }
-      let other = rest.max { $0.count < $1.count }.flatMap(mainCause)?.clause
-      let partly: WordingSummary =
-        other.map { .twoCauses(cause: clause, other: $0, what: text) }
-        ?? .partlyBecause(cause: clause, what: text)
-      text = say(rest.isEmpty ? .because(cause: clause, what: text) : partly)
-    }
-    return [Statement(.harm, text)]
+    if incident.occurrences > 1 { text = say(.inOutages(count: incident.occurrences, what: text)) }
+    let period = Facts.Interval(around: all.map(\.interval))
+    text = wording.dated(text, period, isOver: !all.contains(where: \.isOngoing))
+    guard let (cause, clause) = mainCause(of: main) else { return text }
+    let rest = incident.failedCalls.filter { !$0.has(cause) }
+    guard !rest.isEmpty else { return say(.because(cause: clause, what: text)) }
+    let other = rest.max { $0.count < $1.count }.flatMap(mainCause)
+    guard let other else { return say(.partlyBecause(cause: clause, what: text)) }
+    return say(.twoCauses(cause: clause, other: other.clause, what: text))
   }
 
   var failedCallCount: RichText {
-    wording.localized(FailedCallsWording.title(of: incident.findings.compactMap(\.calls)))
+    wording.localized(FailedCallsWording.title(of: incident.failedCalls))
   }
 
   private func historyOfCalls(_ main: Facts.Finding) -> Draft {
-    let emptied = incident.emptyServices.first {
-      main.calls?.has(.noInstance) == true && $0.subject.service == main.calls?.service
+    let alike = ids { $0.kind == main.kind }
+    var draft = Draft(title: failedCallCount, evidence: main.evidence, covers: alike)
+    if let calls = main.calls, calls.has(.noInstance),
+      let emptied = incident.emptyServices.first(where: { $0.subject.service == calls.service })
+    {
+      let loss = sayOfServices([emptied.subject], WordingSummary.emptied)
+      draft.add(.cause, dated(loss, at: emptied.interval.from))
+      if !emptied.isStillEmpty { draft.covers.append(emptied.id) }
     }
-    let loss = emptied.map {
-      dated(sayOfServices([$0.subject], WordingSummary.emptied), $0.interval.from)
-    }
-    let others = SimilarFindingsWording(wording).otherInstances(
-      in: incident.findings.compactMap(\.calls), than: main)
-    return Draft(
-      title: failedCallCount,
-      statements: [Statement(.cause, loss ?? RichText())]
-        + statementBuilder.sentences(.cause, of: main)
-        + [Statement(.cause, others)], evidence: main.evidence,
-      covers: ids { $0.kind == main.kind || $0.id == emptied?.id && !$0.isStillEmpty })
+    draft.statements += statementBuilder.sentences(.cause, of: main)
+    draft.add(.cause, similarWording.otherInstances(in: incident.failedCalls, than: main))
+    return draft
   }
 
   /// The cause that lasted longest; a stale cache counts only if there is no other.
-  func mainCause(of calls: Facts.FailedCalls) -> (
-    cause: Facts.FailedCalls.Cause, clause: RichText
-  )? {
-    let specific = calls.stages.filter { $0.cause != .balancerCache }
-    let stage = (specific.isEmpty ? calls.stages : specific).max {
-      $0.milliseconds < $1.milliseconds
-    }
-    guard let cause = stage?.cause else { return nil }
-    return (cause, say(Self.wording(of: cause, for: calls.consumer)))
-  }
-
-  private static func wording(of cause: Facts.FailedCalls.Cause, for consumer: InputText)
-    -> WordingSummary
+  func mainCause(of calls: Facts.FailedCalls) -> (cause: Facts.FailedCalls.Cause, clause: RichText)?
   {
-    switch cause {
-    case .notNoticed: .callsNotNoticed
-    case .nodeBehind: .callsNodeBehind(consumer: consumer)
-    case .consumerDisconnected: .callsDisconnected(consumer: consumer)
-    case .balancerCache: .callsCached
-    case .stillRegistered: .callsRegistered(consumer: consumer)
-    case .noInstance: .callsNoInstance
-    }
+    let causes = calls.stages.sorted(on: \.milliseconds, by: >).map(\.cause)
+    let cause = causes.first { $0 != .balancerCache } ?? causes.first
+    guard let cause else { return nil }
+    let clause: WordingSummary =
+      switch cause {
+      case .notNoticed: .callsNotNoticed
+      case .nodeBehind: .callsNodeBehind(consumer: calls.consumer)
+      case .consumerDisconnected: .callsDisconnected(consumer: calls.consumer)
+      case .balancerCache: .callsCached
+      case .stillRegistered: .callsRegistered(consumer: calls.consumer)
+      case .noInstance: .callsNoInstance
+      }
+    return (cause, say(clause))
   }
 
   // MARK: other kinds of incidents
@@ -133,107 +137,101 @@ struct IncidentSummaryBuilder {
   private func hostLeft(_ departure: HostDeparture) -> Draft {
     let services = departure.instances.grouped(by: \.subject.serviceOnly)
     let host = words.code(departure.host)
-    let what = dated(say(.hostLeft(count: services.count, host: host)), departure.at)
-    func shows(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
-      incident.findings.borrowed.contains { $0.matches(rule, variant) }
-    }
-    let cause: WordingSummary =
-      shows(.serviceEmpty, .disconnected) || shows(.serviceEmpty, .closed)
-      ? .hostDisconnected(what: what)
-      : shows(.instanceExpired) || shows(.serviceEmpty, .silent)
-        ? .hostSilent(what: what) : .hostVanished(what: what)
-    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
-    let back = returns.max().map {
-      say(.hostBack(count: returns.count, time: duration($0 - departure.at)))
-    }
-    let empty =
-      incident.unresolvedIssues.filter { $0.kind == .empty }.map(\.subject)
-      + incident.findings.borrowed.filter { $0.isStillEmpty }.map(\.subject)
-    let stillEmpty = empty.isEmpty ? RichText() : sayOfServices(empty, WordingSummary.stillEmpty)
-    return Draft(
+    var draft = Draft(
       title: say(.hostTitle(count: services.count, host: host)),
-      statements: [
-        Statement(.harm, say(cause)),
-        Statement(.state, back ?? say(.hostNotBack)), Statement(.state, stillEmpty),
-      ], evidence: departure.instances[0].evidence,
-      covers: ids { $0.isEmptyService || $0.isHostLoss })
-  }
-
-  private func emptyService() -> Draft? {
-    let issues = incident.unresolvedIssues.filter { $0.kind == .empty }
-    guard let last = issues.last else { return nil }
-    var draft = issue(last)
-    draft.title = sayOfServices(issues.map(\.subject), WordingSummary.emptyTitle)
-    draft.covers += ids(of: \.isEmptyService)
-    if incident.findings.borrowed.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
-      draft.statements.append(Statement(.cause, say(.stayedOffline)))
-    }
+      evidence: departure.instances[0].evidence, covers: ids { $0.isEmptyService || $0.isHostLoss })
+    let what = dated(say(.hostLeft(count: services.count, host: host)), at: departure.at)
+    draft.add(.harm, say(withCauseOfDeparture(what)))
+    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
+    let time = returns.max().map { duration($0 - departure.at) }
+    draft.add(.state, say(time.map { .hostBack(count: returns.count, time: $0) } ?? .hostNotBack))
+    let stillEmpty = incident.findings.borrowed.filter { $0.isStillEmpty }
+    let empty = emptyIssues.map(\.subject) + stillEmpty.map(\.subject)
+    if !empty.isEmpty { draft.add(.state, sayOfServices(empty, WordingSummary.stillEmpty)) }
     return draft
   }
 
-  private func issue(_ one: Facts.UnresolvedIssue) -> Draft {
-    let others = incident.unresolvedIssues.filter { $0.reason == one.reason && !$0.isUnnamed }
-    let title =
-      one.isUnnamed
-      ? say(.clickTitle)
-      : say(
-        one.isCertain
-          ? .onlineTitle(what: name(one.subject)) : .maybeOnlineTitle(what: name(one.subject)))
-    let text = time(one.since).map {
-      say(
-        one.isUnnamed
-          ? .atTime(time: $0, what: clause(one.text)) : .sinceTime(time: $0, what: clause(one.text))
-      )
+  private func withCauseOfDeparture(_ what: RichText) -> WordingSummary {
+    if has(.serviceEmpty, .disconnected) || has(.serviceEmpty, .closed) {
+      return .hostDisconnected(what: what)
     }
-    return Draft(
-      title: title,
-      statements: [
-        Statement(.harm, text ?? wording.localized(one.text)),
-        sameFor(others.map(\.subject), besides: one.subject),
-      ], evidence: one.evidence, covers: [one.id])
+    if has(.instanceExpired) || has(.serviceEmpty, .silent) { return .hostSilent(what: what) }
+    return .hostVanished(what: what)
+  }
+
+  private func has(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
+    incident.findings.borrowed.contains { $0.matches(rule, variant) }
+  }
+
+  private var emptyIssues: [Facts.UnresolvedIssue] {
+    incident.unresolvedIssues.filter { $0.kind == .empty }
+  }
+
+  private func emptyService() -> Draft? {
+    guard var draft = emptyIssues.last.map(issue) else { return nil }
+    draft.title = sayOfServices(emptyIssues.map(\.subject), WordingSummary.emptyTitle)
+    draft.covers += ids(of: \.isEmptyService)
+    if has(.offlineInherited, .deploy) { draft.add(.cause, say(.stayedOffline)) }
+    return draft
+  }
+
+  private func issue(_ issue: Facts.UnresolvedIssue) -> Draft {
+    let what = name(issue.subject)
+    var title: WordingSummary =
+      issue.isCertain ? .onlineTitle(what: what) : .maybeOnlineTitle(what: what)
+    if issue.isUnnamed { title = .clickTitle }
+    var draft = Draft(title: say(title), evidence: issue.evidence, covers: [issue.id])
+    let timed = issue.isUnnamed ? WordingSummary.atTime : WordingSummary.sinceTime
+    let text = time(issue.since).map { say(timed($0, words.clause(issue.text))) }
+    draft.add(.harm, text ?? wording.localized(issue.text))
+    let others = incident.unresolvedIssues.filter { $0.reason == issue.reason && !$0.isUnnamed }
+    draft.add(.state, sameFor(others.map(\.subject), besides: issue.subject))
+    return draft
   }
 
   private func finding(_ main: Facts.Finding) -> Draft {
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
-    let title = wording.localized(main.title)
-    let what = title + SimilarFindingsWording(wording).similarSuffix(main, in: alike)
-    let interval = Facts.Interval(around: alike.map(\.interval))
-    var first = dated(what, interval, isOver: !main.isOngoing)
-    var text = statementBuilder.sentences(.cause, of: main)
+    var draft = Draft(title: wording.localized(main.title), evidence: main.evidence)
+    draft.covers = alike.map(\.id)
+    draft.add(.harm, opening(of: main, among: alike))
+    let text = statementBuilder.sentences(.cause, of: main)
+    draft.statements += text.prefix(main.isLoggedError ? 2 : .max)
+    // Without this note, the time range would read as one long outage.
+    if main.isLoggedError { draft.add(.state, similarWording.pauses(in: alike)) }
+    // The text of an empty service already says how long that lasted.
+    if !main.isEmptyService { draft.add(.state, dropWording.recovery(from: alike)) }
+    if main.mayBeOver { draft.add(.state, words(WordingAnswer.mayBeOver)) }
+    return draft
+  }
+
+  /// The first sentence on a finding: its title with the time, and who logged it or what caused it.
+  private func opening(of main: Facts.Finding, among alike: [Facts.Finding]) -> RichText {
+    let what = wording.localized(main.title) + similarWording.similarSuffix(main, in: alike)
+    func timed(_ text: RichText) -> RichText {
+      wording.dated(text, Facts.Interval(around: alike.map(\.interval)), isOver: !main.isOngoing)
+    }
     if main.isLoggedError {
       let writers = alike.flatMap(\.nodes.affected).distinct
       // An excerpt shows neither who wrote the error nor how often.
-      if facts.input.isHistory, !writers.isEmpty {
-        let count = alike.reduce(0) { $0 + ($1.measured[.count] ?? 1) }
-        let nodes = wording.abbreviatedList(writers, Wording.maxNames)
-        let who = say(count > 1 ? .loggedOften(count: count, nodes: nodes) : .logged(nodes: nodes))
-        first = dated(who, interval, isOver: !main.isOngoing) + words.colon + what
-      }
-      // Without this note, the time range would read as one long outage.
-      text =
-        text.prefix(2)
-        + [Statement(.state, SimilarFindingsWording(wording).pauses(in: alike))]
-    } else if main.isStanding, !incident.hurtInstances.isEmpty {
-      // The title of a limitation names no harm.
-      first = harmWording.totals(of: incident.harm).joined(separator: words.gap)
-    } else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
-      first = wording.because(first, clause(reason.title), .ofInferredCause)
+      guard facts.input.isHistory, !writers.isEmpty else { return timed(what) }
+      let count = alike.reduce(0) { $0 + ($1.measured[.count] ?? 1) }
+      let nodes = wording.abbreviatedList(writers, Wording.maxNames)
+      let who = say(count > 1 ? .loggedOften(count: count, nodes: nodes) : .logged(nodes: nodes))
+      return timed(who) + words.colon + what
     }
-    // The text of an empty service already says how long that lasted.
-    if !main.isEmptyService { text.append(Statement(.state, dropWording.recovery(from: alike))) }
-    let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
-    return Draft(
-      title: title, statements: [Statement(.harm, first)] + text + [Statement(.state, doubt)],
-      evidence: main.evidence, covers: alike.map(\.id))
+    // The title of a limitation names no harm.
+    if main.isStanding, !incident.hurtInstances.isEmpty {
+      return harmWording.totals(of: incident.harm).joined(separator: words.gap)
+    }
+    let reason = incident.findings.borrowed.first(where: main.mayFollow)
+    guard let reason else { return timed(what) }
+    return wording.because(timed(what), words.clause(reason.title), .ofInferredCause)
   }
 
   private func unknownOperation() -> Draft {
-    Draft(
-      title: say(.lateTitle),
-      statements: incident.operations.prefix(1).map {
-        Statement(.harm, OperationWording(wording).describe($0))
-      },
-      evidence: incident.operations.first?.evidence ?? [])
+    guard let operation = incident.operations.first else { return Draft(title: say(.lateTitle)) }
+    let statement = Statement(.harm, OperationWording(wording).describe(operation))
+    return Draft(title: say(.lateTitle), statements: [statement], evidence: operation.evidence)
   }
 
   // MARK: phrases
@@ -244,7 +242,6 @@ struct IncidentSummaryBuilder {
   }
 
   func say(_ message: WordingSummary) -> RichText { words(message) }
-  func clause(_ text: Message) -> RichText { wording.words.clause(text) }
   func name(_ subject: Facts.Subject) -> RichText { wording.subject(subject.short) }
 
   func duration(_ milliseconds: Int64) -> RichText {
@@ -253,27 +250,22 @@ struct IncidentSummaryBuilder {
 
   /// The formatted time, or nil if the lines had none.
   func time(_ at: Int64?) -> RichText? {
-    at.flatMap { wording.clock.isKnown($0) ? wording.clock.second($0) : nil }
+    guard let at, wording.clock.isKnown(at) else { return nil }
+    return wording.clock.second(at)
   }
 
-  func dated(_ what: RichText, _ at: Int64?) -> RichText {
+  func dated(_ what: RichText, at: Int64?) -> RichText {
     time(at).map { say(.at(time: $0, what: what)) } ?? what
   }
 
-  func dated(_ what: RichText, _ interval: Facts.Interval, isOver: Bool = true) -> RichText {
-    wording.dated(what, interval, isOver: isOver)
-  }
-
-  /// A sentence that names the other subjects to which the same happened; empty if there are none.
-  func sameFor(_ all: [Facts.Subject], besides main: Facts.Subject) -> Statement {
+  /// A sentence that names the other subjects to which the same happened.
+  func sameFor(_ all: [Facts.Subject], besides main: Facts.Subject) -> RichText? {
     let others = all.map(\.instanceOnly).distinct.filter { $0 != main.instanceOnly }
-    return Statement(
-      .state, others.isEmpty ? RichText() : words(WordingAnswer.alsoTrue(names: names(others))))
+    return others.isEmpty ? nil : words(WordingAnswer.alsoTrue(names: names(others)))
   }
 
   func names(_ subjects: [Facts.Subject]) -> RichText {
-    let shown = subjects.prefix(Wording.maxNames).map(name).joined(
-      separator: words.listComma)
+    let shown = subjects.prefix(Wording.maxNames).map(name).joined(separator: words.listComma)
     let rest = subjects.count - Wording.maxNames
     return rest > 0 ? say(.andMore(count: rest, names: shown)) : shown
   }
@@ -288,6 +280,9 @@ struct IncidentSummaryBuilder {
 }
 
 extension Facts.Finding {
+  /// True for harm that is never a mere symptom: failed calls, and a service that is still empty.
+  var needsOwnMention: Bool { isAboutCalls || isStillEmpty }
+
   /// Whether the other finding, which is in the same incident, can be the cause of this one.
   fileprivate func mayFollow(_ other: Facts.Finding) -> Bool {
     mayHaveReason && other.isReason || matches(.pushFailed) && other.lost != nil

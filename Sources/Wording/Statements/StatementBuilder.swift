@@ -16,8 +16,8 @@ struct StatementBuilder: SectionBuilder {
   func items(_ role: Statement.Role, of statements: [Statement]) -> [RichText] {
     statements.filter { $0.role == role }.grouped(by: \.item).map { item in
       let text = [item[0].label, wording.paragraph(item)].joined(separator: words.gap)
-      return ([text] + item[0].evidence.distinct.prefix(2).map(wording.link)).joined(
-        separator: " ")
+      let links = item[0].evidence.distinct.prefix(2).map(wording.link)
+      return ([text] + links).joined(separator: " ")
     }
   }
 
@@ -34,11 +34,9 @@ struct StatementBuilder: SectionBuilder {
 
   /// The instances that nodes lack during an ongoing problem; all such problems report the same ones.
   func missingInstances(_ role: Statement.Role, during problem: Facts.NodeProblem) -> [Statement] {
-    zip(
-      problem.missingInstances.map(\.nodes).distinct, ProblemGroupWording(wording).lacking(problem)
-    ).map {
-      Statement(role, $1, topic: .missingInstances($0))
-    }
+    let nodes = problem.missingInstances.map(\.nodes).distinct
+    return zip(nodes, ProblemGroupWording(wording).lacking(problem))
+      .map { Statement(role, $1, topic: .missingInstances($0)) }
   }
 }
 
