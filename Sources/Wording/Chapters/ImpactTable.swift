@@ -6,51 +6,81 @@ struct ImpactTable {
   let wording: Wording
   private var words: Localizer { wording.words }
 
+  /// The wrong listings of one service, or the sum of those that have no row of their own.
+  private struct Row {
+    var name: RichText
+    var harm: Harm
+    var isSum = false
+  }
+
+  private struct Column {
+    var heading: any MessageArgument
+    /// An empty cell is shown as a dash, and a column with only such cells is left out.
+    var cell: (Row) -> RichText
+  }
+
+  /// The columns from left to right.
+  private var columns: [Column] {
+    [
+      Column(heading: WordingPage.service) { $0.name },
+      Column(heading: WordingImpactTable.affected) { share(of: $0.harm) },
+      Column(heading: WordingImpactTable.stale) { listings($0.harm.of(.stale)) },
+      Column(heading: WordingImpactTable.missing) { listings($0.harm.of(.missing)) },
+      Column(heading: WordingImpactTable.empty) { listings($0.harm.emptiness, saysWho: $0.isSum) },
+      Column(heading: WordingImpactTable.subscribers) { subscribers(of: $0.harm) },
+    ]
+  }
+
   /// The table, whose last row sums up the services beyond `maxRows`; empty without wrong listings.
   func blocks(maxRows: Int) -> [DocumentBlock] {
     guard !harm.isEmpty else { return [] }
-    let services = harm.byService
-    let named = services.prefix(services.count > maxRows ? maxRows - 1 : maxRows)
-    var rows = named.map { [wording.subject($0.rows[0].subject.serviceOnly)] + cells(of: $0) }
-    if case let rest = services[named.endIndex...], !rest.isEmpty {
-      rows.append(
-        [words(WordingImpactTable.others(count: rest.count))]
-          + cells(of: harm.joining(rest), isSum: true))
+    let rows = rows(limit: maxRows)
+    var table = Table(head: [], rows: rows.map { _ in [] })
+    for column in columns {
+      let cells = rows.map(column.cell)
+      guard !cells.allSatisfy(\.isEmpty) else { continue }
+      table.head.append(words(column.heading))
+      table.rows = zip(table.rows, cells).map { $0 + [$1.isEmpty ? "–" : $1] }
     }
-    let titles: [WordingImpactTable] = [.affected, .stale, .missing, .empty, .subscribers]
-    let head = [words(WordingPage.service)] + titles.map { words($0) }
-    let used = head.indices.filter { column in rows.contains { !$0[column].isEmpty } }
-    return [
-      .table(
-        Table(
-          head: used.map { head[$0] },
-          rows: rows.map { row in used.map { row[$0].isEmpty ? "–" : row[$0] } }))
+    return [.table(table)]
+  }
+
+  private func rows(limit: Int) -> [Row] {
+    func row(_ service: Harm) -> Row {
+      Row(name: wording.subject(service.rows[0].subject.serviceOnly), harm: service)
+    }
+    let services = harm.byService
+    guard services.count > limit else { return services.map(row) }
+    let rest = services.dropFirst(limit - 1)
+    let name = words(WordingImpactTable.others(count: rest.count))
+    return services.prefix(limit - 1).map(row) + [
+      Row(name: name, harm: harm.joining(rest), isSum: true)
     ]
   }
 
-  private func cells(of harm: Harm, isSum: Bool = false) -> [RichText] {
-    let count = harm.instanceCount
-    return [
-      harm.population.map { words(WordingImpactTable.share(count: count, total: $0)) }
-        ?? "\(count)",
-      cell(harm.of(.stale)), cell(harm.of(.missing)), cell(harm.emptiness, isCounted: isSum),
-      subscribers(of: harm),
-    ]
+  // MARK: cells
+
+  private func share(of harm: Harm) -> RichText {
+    guard let total = harm.population else { return "\(harm.instanceCount)" }
+    return words(WordingImpactTable.share(count: harm.instanceCount, total: total))
   }
 
-  private func cell(_ harm: Harm, isCounted: Bool = true) -> RichText {
+  /// Which instances were listed wrongly, on which nodes and for how long.
+  private func listings(_ harm: Harm, saysWho: Bool = true) -> RichText {
     guard !harm.isEmpty else { return RichText() }
-    let (nodes, time) = (
-      HarmWording(wording).place(of: harm), HarmWording(wording).duration(of: harm)
-    )
-    guard isCounted else { return words(WordingImpactTable.emptyCell(nodes: nodes, time: time)) }
-    let addresses = harm.isWidespread ? [] : harm.instances.compactMap { $0[0].subject.address }
-    let isNamed = addresses.count == harm.instanceCount
-    let who =
-      isNamed
-      ? wording.codes(addresses, separator: words.listComma)
-      : words(WordingImpactTable.count(count: harm.instanceCount))
-    return words(WordingImpactTable.cell(nodes: nodes, time: time, who: who))
+    let nodes = HarmWording(wording).place(of: harm)
+    let time = HarmWording(wording).duration(of: harm)
+    guard saysWho else { return words(WordingImpactTable.emptyCell(nodes: nodes, time: time)) }
+    return words(WordingImpactTable.cell(nodes: nodes, time: time, who: instances(of: harm)))
+  }
+
+  /// The addresses of a few instances, or else their number.
+  private func instances(of harm: Harm) -> RichText {
+    guard !harm.isWidespread,
+      case let addresses = harm.instances.compactMap({ $0[0].subject.address }),
+      addresses.count == harm.instanceCount
+    else { return words(WordingImpactTable.count(count: harm.instanceCount)) }
+    return wording.codes(addresses, separator: words.listComma)
   }
 
   private func subscribers(of harm: Harm) -> RichText {
@@ -58,8 +88,9 @@ struct ImpactTable {
     guard let first = hosts.first else {
       return wording.facts.input.hasRecords ? words(WordingImpactTable.noPush) : RichText()
     }
-    return hosts.count <= Wording.maxNames || wording.options.hasAppendix
-      ? wording.codes(hosts, separator: words.listComma)
-      : words(WordingImpactTable.hosts(count: hosts.count, name: words.code(first)))
+    guard hosts.count <= Wording.maxNames || wording.options.hasAppendix else {
+      return words(WordingImpactTable.hosts(count: hosts.count, name: words.code(first)))
+    }
+    return wording.codes(hosts, separator: words.listComma)
   }
 }

@@ -5,57 +5,54 @@ struct IncidentActions {
   /// The checklist, followed by the commands of its tasks.
   let blocks: [DocumentBlock]
 
-  private struct OpenTask {
-    var text: RichText
-    var commands: [String]
-  }
+  private typealias OpenTask = (text: RichText, commands: [String])
 
   /// The number of commands of an incident that a report without `--appendix` shows.
   private static let maxCommands = 12
 
   init(_ incident: Incident, followUp: [RichText], _ wording: Wording) {
-    var (items, commands): ([RichText], [String]) = ([], [])
+    var items: [RichText] = []
+    var commands: [String] = []
     for task in Self.openTasks(incident, wording) {
       if wording.options.hasAppendix || commands.count + task.commands.count <= Self.maxCommands {
         items.append(task.text)
         commands += task.commands
       } else {
-        items.append(
-          task.text + wording.words.gap
-            + wording.words(WordingAction.commandsDeferred(count: task.commands.count)))
+        let note = wording.words(WordingAction.commandsDeferred(count: task.commands.count))
+        items.append(task.text + wording.words.gap + note)
       }
     }
     items += followUp
-    blocks =
-      (items.isEmpty ? [] : [.checklist(items)])
-      + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
+    blocks = items.isEmpty ? [] : [.checklist(items)] + Self.blocks(ofCommands: commands)
+  }
+
+  /// One block with a line for each command; empty if there are none.
+  static func blocks(ofCommands commands: [String]) -> [DocumentBlock] {
+    commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))]
   }
 
   /// One item for each group of similar tasks, with the advice of the short answer.
   private static func openTasks(_ incident: Incident, _ wording: Wording) -> [OpenTask] {
     guard !incident.tasks.isEmpty else { return [] }
-    let (builder, covered) = (
-      ShortAnswerBuilder(wording), IncidentSummary(incident, wording).selection()
-    )
+    let words = wording.words
+    let summary = IncidentSummary(incident, wording).selection()
     // The step for an empty service does not depend on the nodes that noticed it.
     let tasks = incident.tasks.map { task -> Diagnosis.Task in
       guard case .open(var issue) = task.source, issue.kind == .empty else { return task }
       issue.nodes = []
       return Diagnosis.Task(isCertain: task.isCertain, source: .open(issue))
     }
-    return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.checklistGroup) }.flatMap {
-      alike in
-      builder.entries(alike).map { entry in
-        let reason = wording.words(WordingAction.reason(text: entry.gist ?? RichText()))
-        let texts =
-          entry.advice.isEmpty
-          ? [entry.lines(wording.words)[0]]
-          : [entry.advice]
-            + (alike[0].isCovered(by: covered, in: incident) && !incident.harm.isWidespread
-              ? [] : [reason])
-        return OpenTask(
-          text: ([label(of: alike, wording)] + texts).joined(separator: wording.words.gap),
-          commands: entry.commands)
+    let groups = tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.checklistGroup) }
+    return groups.flatMap { alike in
+      let needsReason = incident.harm.isWidespread || !alike[0].isCovered(by: summary, in: incident)
+      return ShortAnswerBuilder(wording).entries(alike).map { entry in
+        var texts = [label(of: alike, wording), entry.advice]
+        if entry.advice.isEmpty {
+          texts.append(entry.lines(words)[0])
+        } else if needsReason {
+          texts.append(words(WordingAction.reason(text: entry.gist ?? RichText())))
+        }
+        return (text: texts.joined(separator: words.gap), commands: entry.commands)
       }
     }
   }
@@ -65,16 +62,15 @@ struct IncidentActions {
     let subjects = alike.compactMap { task -> Facts.Subject? in
       switch task.source {
       case .open(let issue): issue.subject.short
-      case .finding(let finding): finding.calls == nil ? finding.subject.short : nil
-      case .nodeProblem: nil
+      case .finding(let finding) where !finding.isAboutCalls: finding.subject.short
+      case .finding, .nodeProblem: nil
       }
-    }.filter { $0.service != nil || $0.ip != nil }.distinct
-    let (words, isCertain) = (wording.words, alike[0].isCertain)
-    guard !subjects.isEmpty else { return words(isCertain ? WordingAction.now : .check) }
+    }.filter(\.isNamed).distinct
+    let words = wording.words
+    guard !subjects.isEmpty else { return words(alike[0].isCertain ? WordingAction.now : .check) }
     let names = wording.abbreviatedList(
-      subjects.map { wording.subject($0) }, Wording.maxNames + 1,
-      separator: words.listComma)
-    return words(isCertain ? WordingAction.nowFor(names: names) : .checkFor(names: names))
+      subjects.map(wording.subject), Wording.maxNames + 1, separator: words.listComma)
+    return words(alike[0].isCertain ? WordingAction.nowFor(names: names) : .checkFor(names: names))
   }
 }
 
@@ -82,12 +78,11 @@ extension Diagnosis.Task {
   /// Whether the summary already describes the problem.
   fileprivate func isCovered(by summary: StatementSelection, in incident: Incident) -> Bool {
     switch source {
-    case .open(let issue):
-      summary.has(.item(issue.id))
-        || issue.operation.map { summary.has(.item($0)) } ?? (incident.host != nil)
-    case .finding(let finding):
-      summary.has(.item(finding.id))
-        && !(finding.isLoggedError && finding.id != incident.mainFinding?.id)
+    case .open(let issue) where summary.has(.item(issue.id)): true
+    case .open(let issue): issue.operation.map { summary.has(.item($0)) } ?? (incident.host != nil)
+    case .finding(let error) where error.isLoggedError:
+      error.id == incident.mainFinding?.id && summary.has(.item(error.id))
+    case .finding(let finding): summary.has(.item(finding.id))
     case .nodeProblem(let problem): summary.has(.item(problem.id))
     }
   }

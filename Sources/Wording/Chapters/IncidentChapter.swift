@@ -5,9 +5,9 @@ package struct IncidentChapter {
   /// How much a chapter shows.
   package struct Detail {
     var maxServices: Int
-    var hasChart = true
-    var hasReach = true
-    var hasTasks = true
+    var hasChart: Bool
+    var hasReach: Bool
+    var hasTasks: Bool
 
     package init(
       maxServices: Int, hasChart: Bool = true, hasReach: Bool = true, hasTasks: Bool = true
@@ -29,18 +29,19 @@ package struct IncidentChapter {
   }
 
   package var title: RichText {
-    (incident.number.map { "\($0). " as RichText } ?? "")
-      + IncidentSummary(incident, wording).title
+    let title = IncidentSummary(incident, wording).title
+    guard let number = incident.number else { return title }
+    return "\(number). \(title)"
   }
 
   package var time: RichText {
     guard let from = incident.start, wording.clock.isKnown(from) else { return RichText() }
-    let measured =
-      incident.nodeProblems.map(\.interval) + [incident.harm.interval]
-      + incident.findings.filter { $0.calls != nil }.map(\.interval)
-    let end =
-      incident.nodeProblems.isEmpty ? incident.interval.to : Facts.Interval(around: measured).to
-    return wording.period(Facts.Interval(from: from, to: end), isOver: incident.isOver)
+    var period = Facts.Interval(from: from, to: incident.interval.to)
+    if !incident.nodeProblems.isEmpty {
+      let parts = incident.nodeProblems.map(\.interval) + incident.findingsOnCalls.map(\.interval)
+      period.to = Facts.Interval(around: parts + [incident.harm.interval]).to
+    }
+    return wording.period(period, isOver: incident.isOver)
   }
 
   var state: RichText {
@@ -51,29 +52,29 @@ package struct IncidentChapter {
 
   /// The line below the title: severity, state, and how long the fault and the wrong lists lasted.
   package var facts: RichText {
-    let (problems, harm) = (incident.nodeProblems, incident.harm)
-    let periods = [
-      length(of: problems.faultInterval, isOver: problems.allSatisfy(\.isOver)).map {
-        words(
-          incident.maintenance != nil
-            ? WordingReport.maintenance(period: $0)
-            : problems.allSatisfy(\.isOver) ? .fault(period: $0) : .faultSince(period: $0))
-      },
-      length(of: harm.interval, isOver: harm.isOver).map {
-        words(WordingReport.listsWrong(period: $0))
-      },
-    ].compactMap(\.self)
-    return
-      ([.strong(words(incident.severity).capitalized), state]
-      + (periods.isEmpty ? [time] : periods)).joined(separator: " · ")
+    var periods = [faultPeriod].compactMap(\.self)
+    if let period = length(of: incident.harm.interval, isOver: incident.harm.isOver) {
+      periods.append(words(WordingReport.listsWrong(period: period)))
+    }
+    if periods.isEmpty { periods = [time] }
+    let severity = RichText.strong(words(incident.severity).capitalized)
+    return ([severity, state] + periods).joined(separator: " · ")
+  }
+
+  private var faultPeriod: RichText? {
+    let isOver = incident.nodeProblems.allSatisfy(\.isOver)
+    let period = length(of: incident.nodeProblems.faultInterval, isOver: isOver)
+    guard let period else { return nil }
+    if incident.maintenance != nil { return words(WordingReport.maintenance(period: period)) }
+    return words(isOver ? WordingReport.fault(period: period) : .faultSince(period: period))
   }
 
   private func length(of interval: Facts.Interval, isOver: Bool) -> RichText? {
     guard let from = interval.from, wording.clock.isKnown(from) else { return nil }
     let period = wording.period(interval, isOver: isOver)
-    guard isOver, let to = interval.to, to - from >= CivilCalendar.second else { return period }
-    return words(
-      WordingSummary.during(time: RoundedDuration(to - from, wholeSeconds: true), what: period))
+    guard isOver, interval.durationMs >= CivilCalendar.second else { return period }
+    let time = RoundedDuration(interval.durationMs, wholeSeconds: true)
+    return words(WordingSummary.during(time: time, what: period))
   }
 
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
@@ -84,23 +85,19 @@ package struct IncidentChapter {
       let items = builder.items(role, of: statements)
       return items.isEmpty ? [] : [.list(items)]
     }
-    let table = ImpactTable(harm: incident.harm, wording: wording).blocks(
-      maxRows: detail.maxServices)
-    let chart: [DocumentBlock] =
-      detail.hasChart ? IncidentChartBuilder(wording).chart(of: incident) : []
-    let reach =
-      detail.hasReach ? ReachTable(wording).table(of: incident).map(DocumentBlock.table) : nil
+    let table = ImpactTable(harm: incident.harm, wording: wording)
+    var impact = table.blocks(maxRows: detail.maxServices) + list(.impact)
+    if detail.hasChart { impact += IncidentChartBuilder(wording).chart(of: incident) }
+    var cause = list(.explanation)
+    if detail.hasReach, let reach = ReachTable(wording).table(of: incident) {
+      cause.append(.table(reach))
+    }
     let followUp = builder.items(.action, of: statements)
+    lazy var checklist = IncidentActions(incident, followUp: followUp, wording).blocks
     let parts: [(WordingHeading, [DocumentBlock])] = [
       (.summary, [.paragraph(wording.paragraph(statements.filter { $0.role <= .step }))]),
-      (.impact, table + list(.impact) + chart),
-      (.cause, list(.explanation) + [reach].compactMap(\.self)),
-      (.timeline, IncidentTimeline(incident, wording).blocks),
-      (
-        .actions,
-        detail.hasTasks
-          ? IncidentActions(incident, followUp: followUp, wording).blocks : list(.action)
-      ),
+      (.impact, impact), (.cause, cause), (.timeline, IncidentTimeline(incident, wording).blocks),
+      (.actions, detail.hasTasks ? checklist : list(.action)),
     ]
     return parts.flatMap { wording.section($0, level: level, $1) }
   }

@@ -9,6 +9,8 @@ extension IncidentTimeline {
     var completedAt: Int64
     var state: Facts.Timeline.State
     var nodes: [InputText]
+
+    var isDeparture: Bool { state != .shown }
   }
 
   /// The number of changes of the main instance that get a row each.
@@ -17,33 +19,28 @@ extension IncidentTimeline {
   func instanceMilestones() -> [Milestone] {
     guard incident.host == nil else { return [] }
     let main = incident.operations.first
-    let history = wording.facts.instanceHistories(of: incident).first { history in
+    let history = facts.instanceHistories(of: incident).first { history in
       main?.guess.subject.isSame(as: history.subject) ?? incident.harm.isEmpty
     }
     var rows: [Milestone] = []
-    if let main { rows = milestone(at: main.began, .essential, describe(main)) }
+    if let main { rows = milestone(at: main.began, .essential) { describe(main) } }
     let changes = history.map { listChanges(of: $0, after: main) } ?? []
     if let history { rows += milestones(for: changes, of: history) }
-    if let main, changes.first?.state ?? .shown == .shown { rows += effects(of: main) }
-    let isMain = { (rows: [Facts.WrongListing]) in
-      history?.subject.isSame(as: rows[0].subject) == true
-        || rows[0].operations.contains { $0 == main?.id }
+    if let main, changes.first?.isDeparture != true { rows += effects(of: main) }
+    for listings in incident.harm.instances {
+      if history?.subject.isSame(as: listings[0].subject) == true { continue }
+      if let main, listings[0].operations.contains(main.id) { continue }
+      rows += course(of: Harm(listings), .notable)
     }
-    return rows
-      + incident.harm.instances.filter { !isMain($0) }.flatMap { course(of: Harm($0), .notable) }
-      + requests(incident.operations.dropFirst())
+    return rows + requests(incident.operations.dropFirst())
   }
 
   func requests(_ operations: some Sequence<Facts.Operation>) -> [Milestone] {
-    var rows: [Milestone] = []
-    for other in operations where other.kind != .expire {
-      let hasFailed = other.status ?? 200 >= 400
-      rows += milestone(
-        at: other.began, hasFailed ? .notable : .detail,
-        series: hasFailed ? "failed" : other.kind.rawValue,
-        describe(other))
+    operations.filter { $0.kind != .expire }.flatMap { request in
+      request.wasRejected
+        ? milestone(at: request.began, .notable, series: "failed") { describe(request) }
+        : milestone(at: request.began, .detail, series: request.kind.rawValue) { describe(request) }
     }
-    return rows
   }
 
   // MARK: operations
@@ -57,17 +54,16 @@ extension IncidentTimeline {
   }
 
   private func message(for operation: Facts.Operation) -> WordingMilestone {
-    let node = (operation.requestedAt ?? operation.executedAt)?.node ?? ""
+    let node = operation.entryNode ?? ""
+    var place = WordingMilestone.throughUnknown
+    var sender = WordingMilestone.somebody.message
     // A forwarded request shows neither its sender nor the node that received it.
-    let isForwarded = operation.requestedAt == nil && operation.via != .grpc
-    let place: WordingMilestone =
-      isForwarded
-      ? .throughUnknown : operation.via == .console ? .inConsole(node: node) : .through(node: node)
-    let address = operation.by?.address ?? ""
-    let sender =
-      isForwarded || address.isEmpty ? WordingMilestone.somebody.message : address.message
+    if operation.requestedAt != nil || operation.via == .grpc {
+      place = operation.via == .console ? .inConsole(node: node) : .through(node: node)
+      if let address = operation.by?.address, !address.isEmpty { sender = address.message }
+    }
     let instance = wording.instanceName(operation.subject)
-    if let status = operation.status, status >= 400 {
+    if let status = operation.errorStatus {
       return switch operation.kind {
       case .offline:
         .failedOffline(instance: instance, place: place, sender: sender, status: status)
@@ -93,20 +89,18 @@ extension IncidentTimeline {
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }.map(\.node)
     let applied = operation.effects.filter { $0.state == .applied }
     return applied.grouped { $0.lag == nil }.flatMap { alike in
-      let text = WordingMilestone.applies(
-        instance: wording.instanceName(operation.subject),
-        nodes: wording.enumeration(alike.map(\.node)))
-      return milestone(
-        at: alike.compactMap(\.interval?.from).max().map { max($0, operation.began ?? $0) },
-        .essential,
-        words(text) + stillListing(alike[0].lag == nil ? lagging : []))
+      let instance = wording.instanceName(operation.subject)
+      let nodes = wording.enumeration(alike.map(\.node))
+      var text = words(WordingMilestone.applies(instance: instance, nodes: nodes))
+      if alike[0].lag == nil { text += stillListing(lagging) }
+      let at = alike.compactMap(\.interval?.from).max().map { max($0, operation.began ?? $0) }
+      return milestone(at: at, .essential) { [text] in text }
     }
   }
 
   private func stillListing(_ nodes: [InputText]) -> RichText {
     guard !nodes.isEmpty else { return RichText() }
-    return words.semicolon
-      + words(WordingMilestone.keepsListing(nodes: wording.enumeration(nodes)))
+    return words.semicolon + words(WordingMilestone.keepsListing(nodes: wording.enumeration(nodes)))
   }
 
   // MARK: the main instance
@@ -117,19 +111,13 @@ extension IncidentTimeline {
   {
     guard let start = operation?.began ?? incident.interval.from else { return [] }
     let margin = Facts.Timeline.usualDelayMs
-    // A wrong listing that began during the incident is followed to its end.
-    let ends = wording.rows(of: history.subject).map(\.period)
-      .filter { incident.overlaps(from: $0.from, to: $0.to) }.compactMap(\.to)
-    let last = incident.isOver ? incident.interval.to.map { ends.reduce($0, max) + margin } : nil
-    let end = last ?? wording.lastMoment ?? .max
+    let end = endOfChanges(to: history.subject)
     let single = history.nodes.flatMap { node in
       // A node that was down begins with new lists, which are no change of the old ones.
-      let known = node.periods.filter {
-        $0.state != .unknown || $0.wasDown
-      }
+      let known = node.periods.filter { $0.state != .unknown || $0.wasDown }
       return zip(known, known.dropFirst()).compactMap { before, period -> ListChange? in
-        guard (before.state == .shown) != (period.state == .shown), !period.evidence.isEmpty,
-          before.state != .unknown, period.state != .unknown,
+        guard before.state != .unknown, period.state != .unknown, !period.evidence.isEmpty,
+          (before.state == .shown) != (period.state == .shown),
           let at = period.from, at >= start - (period.state == .shown ? 0 : margin), at <= end
         else { return nil }
         return ListChange(
@@ -144,22 +132,33 @@ extension IncidentTimeline {
       all[all.count - 1].completedAt = next.completedAt
     }
     // The first registration is not a return.
-    return operation?.isAsked == true ? merged : Array(merged.drop { $0.state == .shown })
+    return operation?.isAsked == true ? merged : Array(merged.drop { !$0.isDeparture })
+  }
+
+  /// The end of the incident, or of a wrong listing of the instance that began during it.
+  private func endOfChanges(to subject: Facts.Subject) -> Int64 {
+    guard incident.isOver, let end = incident.interval.to else { return wording.lastMoment ?? .max }
+    let periods = wording.rows(of: subject).map(\.period)
+    let ends = periods.filter { incident.overlaps(from: $0.from, to: $0.to) }.compactMap(\.to)
+    return ends.reduce(end, max) + Facts.Timeline.usualDelayMs
   }
 
   private func milestones(for changes: [ListChange], of history: Facts.Timeline) -> [Milestone] {
-    let firstReturn = changes.firstIndex { $0.state == .shown }
+    let instance = words.code(history.subject.address ?? "?")
+    let firstReturn = changes.firstIndex { !$0.isDeparture }
     let last = changes.count - 1
-    let folded =
-      changes.count > Self.maxChanges
-      ? changes.indices.filter { $0 > 1 && $0 != firstReturn && $0 != last } : []
-    let omitted = Set(folded)
-    var rows = changes.indices.filter { !omitted.contains($0) }.flatMap { index in
-      let change = changes[index]
-      let sentence = wording(
-        for: change, of: history.subject, isFirst: index == 0 || index == firstReturn)
-      var text = words(sentence(address(of: history), wording.enumeration(change.nodes)))
-      if index == 0, change.state != .shown {
+    var rows: [Milestone] = []
+    var folded: [ListChange] = []
+    for (index, change) in changes.enumerated() {
+      let isFirst = index == 0 || index == firstReturn
+      let isEssential = isFirst || index == last
+      if changes.count > Self.maxChanges, index > 1, !isEssential {
+        folded.append(change)
+        continue
+      }
+      let message = message(for: change, of: history.subject, isFirst: isFirst)
+      var text = words(message(instance, wording.enumeration(change.nodes)))
+      if index == 0, change.isDeparture {
         text += inferredNodes() + stillListing(laggingNodes(history, after: change))
       }
       if index == last, index > 0, change.nodes.count < history.nodes.count,
@@ -167,40 +166,40 @@ extension IncidentTimeline {
       {
         text += words.semicolon + words(WordingMilestone.allAgree)
       }
-      let isEssential = [0, firstReturn, last].contains(index)
-      return milestone(at: change.at, isEssential ? .essential : .notable, text)
+      rows += milestone(at: change.at, isEssential ? .essential : .notable) { [text] in text }
     }
-    if let first = folded.first, let final = folded.last {
-      let text = WordingMilestone.flaps(
-        count: folded.count, instance: address(of: history),
-        nodes: wording.enumeration(folded.flatMap { changes[$0].nodes }),
-        time: wording.clock.second(changes[final].at))
-      rows += milestone(at: changes[first].at, .detail, words(text))
-    }
-    return rows
+    guard let first = folded.first, let final = folded.last else { return rows }
+    let flaps = WordingMilestone.flaps(
+      count: folded.count, instance: instance, nodes: wording.enumeration(folded.flatMap(\.nodes)),
+      time: clock.second(final.at))
+    return rows + milestone(at: first.at, .detail, flaps)
   }
 
   /// The message for a change; `isFirst` is true for the first departure and for the first return.
-  private func wording(for change: ListChange, of subject: Facts.Subject, isFirst: Bool) -> (
+  private func message(for change: ListChange, of subject: Facts.Subject, isFirst: Bool) -> (
     _ instance: RichText, _ nodes: NameList
   ) -> WordingMilestone {
+    let margin = Facts.Timeline.usualDelayMs
+    func isOnTheseNodes(_ finding: Facts.Finding) -> Bool {
+      finding.nodes.affected.contains(where: change.nodes.contains)
+    }
     switch change.state {
     case .offline: return isFirst ? WordingMilestone.stopsListing : WordingMilestone.getsOffline
     case .gone, .unknown:
-      let hasExpired = incident.faults(.expiredWhileBeating, .instanceExpired).contains {
-        $0.subject.isSame(as: subject) && $0.nodes.affected.contains(where: change.nodes.contains)
-          && abs(($0.interval.to ?? 0) - change.at) <= Facts.Timeline.usualDelayMs
+      let expiries = incident.faults(.expiredWhileBeating, .instanceExpired).filter(isOnTheseNodes)
+      let ends = expiries.filter { $0.subject.isSame(as: subject) }.map(\.interval.end)
+      if ends.contains(where: { abs($0 - change.at) <= margin }) {
+        return WordingMilestone.dropsWithoutBeats
       }
-      if hasExpired { return WordingMilestone.dropsWithoutBeats }
       if isFirst { return WordingMilestone.stopsListing }
-      let hasDeregistered = wording.facts.operations.borrowed.contains {
-        (0...Facts.Timeline.usualDelayMs).contains(change.at - ($0.began ?? 0))
-          && $0.kind == .deregister && $0.isAsked && $0.subject.isSame(as: subject)
+      let before = Facts.Interval(from: change.at - margin, to: change.at)
+      let hasDeregistered = facts.operations.borrowed.contains { operation in
+        operation.kind == .deregister && before.isNear(operation.began, within: 0)
+          && operation.isAsked && operation.subject.isSame(as: subject)
       }
       return hasDeregistered ? WordingMilestone.dropsDeregistered : WordingMilestone.drops
     case .shown:
-      guard isFirst, let finding = incident.reappearance(of: subject),
-        finding.nodes.affected.contains(where: change.nodes.contains)
+      guard isFirst, let finding = incident.reappearance(of: subject), isOnTheseNodes(finding)
       else { return WordingMilestone.listsAgain }
       return switch finding.knownRule {
       case .heartbeatAfterOffline: WordingMilestone.backByHeartbeat
@@ -213,28 +212,23 @@ extension IncidentTimeline {
   }
 
   private func inferredNodes() -> RichText {
-    let nodes = incident.operations.first.map(wording.facts.inferredNodes) ?? []
-    guard !nodes.isEmpty else { return RichText() }
+    guard let nodes = incident.operations.first.map(facts.inferredNodes), !nodes.isEmpty
+    else { return RichText() }
     return words.comma + words(WordingMilestone.inferred(nodes: wording.enumeration(nodes)))
-  }
-
-  private func address(of history: Facts.Timeline) -> RichText {
-    words.code(history.subject.address ?? "?")
   }
 
   /// The nodes that kept listing the instance for longer than usual after others had stopped.
   private func laggingNodes(_ history: Facts.Timeline, after change: ListChange) -> [InputText] {
-    history.nodes.filter { node in
-      node.periods.contains {
-        $0.state == .shown && $0.from ?? .min <= change.at
-          && $0.to ?? wording.facts.span.to ?? .max > change.at + Facts.Timeline.usualDelayMs
-      }
+    let deadline = change.at + Facts.Timeline.usualDelayMs
+    return history.nodes.filter { node in
+      let shown = node.periods.filter { $0.state == .shown && $0.interval.lowerBound <= change.at }
+      return shown.contains { $0.to ?? facts.span.upperBound > deadline }
     }.map(\.node)
   }
 
   private func isHiddenEverywhere(_ history: Facts.Timeline, at time: Int64) -> Bool {
     history.nodes.allSatisfy { node in
-      [.offline, .gone].contains(node.periods.last { $0.from ?? .min <= time }?.state)
+      [.offline, .gone].contains(node.periods.last { !$0.interval.begins(after: time) }?.state)
     }
   }
 }

@@ -1,7 +1,7 @@
 import Primitives
 
 /// The course of an incident in a few rows: the start of the cause, the operation, its effects and the recovery.
-struct IncidentTimeline {
+struct IncidentTimeline: IncidentPart {
   /// The longest time from the last line of a node to the end of its container, in ms.
   private static let lastLineMs = OwnDuration.seconds(10)
 
@@ -24,35 +24,32 @@ struct IncidentTimeline {
 
   let incident: Incident
   let wording: Wording
-  var words: Localizer { wording.words }
-
-  init(_ incident: Incident, _ wording: Wording) {
-    self.incident = incident
-    self.wording = wording
-  }
 
   /// One table; empty if the lines have no times.
   var blocks: [DocumentBlock] {
-    var all = nodeProblems() + hostDeparture() + failedCalls()
+    var all = incident.nodeProblems.flatMap(course) + hostDeparture() + failedCalls()
     all += incident.harm.isWidespread ? totals() : instanceMilestones()
-    all += emptyServices() + otherEmptyServices()
+    all += emptyServices()
     all += findings(areMain: all.isEmpty || [.loggedError, .other].contains(incident.kind))
     let end = endOfLogs(after: all)
-    let rows = (select(all, limit: Self.maxRows - end.count) + end).map {
-      [wording.clock.second($0.at), $0.text()]
-    }
-    return wording.table([.time, .what], rows)
+    let rows = select(all, limit: Self.maxRows - end.count) + end
+    return wording.table([.time, .what], rows.map { [clock.second($0.at), $0.text()] })
   }
 
   /// One milestone, or none if its time is unknown.
   func milestone(
     at: Int64?, _ priority: Milestone.Priority, series: String? = nil, isRecovery: Bool = false,
-    _ text: @autoclosure @escaping () -> RichText
+    _ message: @autoclosure @escaping () -> WordingMilestone
   ) -> [Milestone] {
-    guard let at, wording.clock.isKnown(at) else { return [] }
-    return [
-      Milestone(at: at, priority: priority, series: series, isRecovery: isRecovery, text: text)
-    ]
+    milestone(at: at, priority, series: series, isRecovery: isRecovery, text: { words(message()) })
+  }
+
+  func milestone(
+    at: Int64?, _ priority: Milestone.Priority, series: String? = nil, isRecovery: Bool = false,
+    text: @escaping () -> RichText
+  ) -> [Milestone] {
+    guard let at, clock.isKnown(at) else { return [] }
+    return [.init(at: at, priority: priority, series: series, isRecovery: isRecovery, text: text)]
   }
 
   // MARK: selection
@@ -64,59 +61,58 @@ struct IncidentTimeline {
     let allSeries = all.filter { $0.series != nil }.sorted { $0.at < $1.at }.grouped(by: \.series)
     for level in allSeries.sorted(on: { $0[0].priority }, by: <).grouped(by: { $0[0].priority }) {
       // Starts and their ends have one priority, and must be folded together.
-      let mustFold = count > limit
-      rows += mustFold ? level.map(fold) : level.flatMap(\.self)
-      if mustFold { count -= level.joined().count - level.count }
+      if count > limit {
+        rows += level.map(fold)
+        count -= level.joined().count - level.count
+      } else {
+        rows += level.joined()
+      }
     }
     return rows.sorted { $0.priority > $1.priority }.prefix(limit).sorted { $0.at < $1.at }
   }
 
   private func fold(_ series: [Milestone]) -> Milestone {
-    let (first, last) = (series[0], series[series.count - 1])
-    guard series.count > 1 else { return first }
-    let (shown, other) = first.isRecovery ? (last, first) : (first, last)
-    return Milestone(at: shown.at, priority: shown.priority) {
-      let (count, time) = (series.count - 1, wording.clock.second(other.at))
-      return words(
+    let first = series[0]
+    guard series.count > 1, let last = series.last else { return first }
+    var row = first.isRecovery ? last : first
+    row.text = {
+      let more: WordingMilestone =
         first.isRecovery
-          ? WordingMilestone.moreSince(count: count, time: time, what: shown.text())
-          : .moreUntil(count: count, time: time, what: shown.text()))
+        ? .moreSince(count: series.count - 1, time: clock.second(first.at), what: last.text())
+        : .moreUntil(count: series.count - 1, time: clock.second(last.at), what: first.text())
+      return words(more)
     }
+    return row
   }
 
   // MARK: causes
 
-  private func nodeProblems() -> [Milestone] {
-    incident.nodeProblems.flatMap { problem -> [Milestone] in
-      guard let (start, end) = messages(for: problem) else { return [] }
-      // The logs of a node that was started again may not show when it had stopped.
-      let hasStart = !problem.isOver || problem.interval.from != problem.interval.to
-      let from = hasStart ? problem.interval.from : nil
-
-      let isEarlier = problem.pod.map { $0.at - (from ?? $0.at) > Self.lastLineMs } ?? true
-      let podRows =
-        problem.pod.map { milestone(at: $0.at, .essential, series: "pod", words($0.event)) } ?? []
-      return milestone(
-        at: isEarlier ? from : nil, .essential, series: "problem \(problem.kind?.rawValue ?? "")",
-        words(start))
-        + podRows + repairs(of: problem)
-        + milestone(
-          at: problem.isOver ? problem.interval.to : nil, .essential,
-          series: "recovery \(problem.kind?.rawValue ?? "")",
-          isRecovery: true, words(end))
+  /// The start of a problem, what was done about it, and its end.
+  private func course(of problem: Facts.NodeProblem) -> [Milestone] {
+    guard let kind = problem.kind else { return [] }
+    let (start, end) = messages(for: problem)
+    var rows = milestone(at: loggedStart(of: problem), .essential, series: "problem \(kind)", start)
+    if let pod = problem.pod {
+      rows += milestone(at: pod.at, .essential, series: "pod") { words(pod.event) }
     }
-  }
-
-  /// What was done about a problem before it ended.
-  private func repairs(of problem: Facts.NodeProblem) -> [Milestone] {
+    rows += milestone(at: problem.separateRepairTime, .essential, .portOpens)
     let removal = WordingMilestone.removedFromMembers(nodes: wording.enumeration(problem.nodes))
-    return milestone(at: problem.separateRepairTime, .essential, words(WordingMilestone.portOpens))
-      + milestone(at: problem.removedAt, .essential, series: "removal", words(removal))
+    rows += milestone(at: problem.removedAt, .essential, series: "removal", removal)
+    guard problem.isOver, let to = problem.interval.to else { return rows }
+    return rows + milestone(at: to, .essential, series: "recovery \(kind)", isRecovery: true, end)
   }
 
-  private func messages(for problem: Facts.NodeProblem) -> (
-    start: WordingMilestone, end: WordingMilestone
-  )? {
+  /// Nil if the start is unknown, or if the end of the container stands for it.
+  private func loggedStart(of problem: Facts.NodeProblem) -> Int64? {
+    guard let from = problem.interval.from else { return nil }
+    // The logs of a node that was started again may not show when it had stopped.
+    if problem.isOver, from == problem.interval.to { return nil }
+    if let pod = problem.pod, pod.at - from <= Self.lastLineMs { return nil }
+    return from
+  }
+
+  /// The messages for the start and the end of a problem.
+  private func messages(for problem: Facts.NodeProblem) -> (WordingMilestone, WordingMilestone) {
     let nodes = wording.enumeration(problem.nodes)
     return switch problem.kind {
     case .cutOff: (.cutOff(nodes: nodes), .cutOffEnds(nodes: nodes))
@@ -133,12 +129,8 @@ struct IncidentTimeline {
     case .logHole: (.logHole(nodes: nodes), .logHoleEnds(nodes: nodes))
     case .misconfigured: (.misconfigured(nodes: nodes), .misconfiguredEnds(nodes: nodes))
     case .clientsCut where !problem.isFromAnswers: (.clientsSilent, .clientsBack)
-    case nil: nil
     default:
-      (
-        .problem(what: wording.words.clause(problem.title)),
-        .problemEnds(time: wording.clock.second(problem.start))
-      )
+      (.problem(what: words.clause(problem.title)), .problemEnds(time: clock.second(problem.start)))
     }
   }
 
@@ -147,75 +139,101 @@ struct IncidentTimeline {
     let returns = departure.instances.compactMap(\.returnedAt)
     let leaves = WordingMilestone.hostLeaves(count: departure.instances.count, host: departure.host)
     let back = WordingMilestone.hostReturns(count: returns.count, host: departure.host)
-    return milestone(
-      at: min(departure.at, incident.interval.from ?? .max), .essential, words(leaves))
-      + milestone(at: returns.max(), .essential, words(back))
+    return milestone(at: min(departure.at, incident.interval.from ?? .max), .essential, leaves)
+      + milestone(at: returns.max(), .essential, back)
   }
 
   // MARK: consequences
 
+  /// When each kind of wrong listing began and ended, and the requests that failed.
+  private func totals() -> [Milestone] {
+    course(of: incident.harm) + emptiness(incident.harm.emptiness)
+      + requests(incident.operations.filter(\.wasRejected))
+  }
+
+  func course(of all: Harm, _ priority: Milestone.Priority = .essential) -> [Milestone] {
+    Facts.WrongListing.Kind.allCases.map(all.of).flatMap { harm -> [Milestone] in
+      guard let first = harm.first else { return [] }
+      let name = wording.instanceName(first.subject)
+      let nodes = HarmWording(wording).place(of: harm.beginning(with: first))
+      let messages: (start: WordingMilestone, endOfAll: WordingMilestone) =
+        switch first.kind {
+        case .stale: (.becomesStale(instance: name, nodes: nodes), .staleEnds)
+        case .missing: (.goesMissing(instance: name, nodes: nodes), .missingEnds)
+        }
+      let count = harm.instanceCount
+      let start = count > 1 ? .firstOf(count: count, what: messages.start) : messages.start
+      let end = count > 1 ? messages.endOfAll : .wrongEnds(instance: name)
+      return milestone(at: first.from, priority, start)
+        + milestone(at: harm.isOver ? harm.interval.to : nil, priority, end)
+    }
+  }
+
+  private func emptiness(_ harm: Harm) -> [Milestone] {
+    guard let last = harm.instances.map({ $0[0] }).max(by: { $0.from < $1.from }) else { return [] }
+    let text: WordingMilestone =
+      harm.instanceCount > 1
+      ? .lastEmptied(count: harm.instanceCount)
+      : .emptiedOn(node: last.node, service: wording.subject(last.subject))
+    return milestone(at: last.from, .notable, text)
+  }
+
   private func failedCalls() -> [Milestone] {
-    let findings = incident.findings.borrowed.filter { $0.calls != nil }
-    let all = findings.compactMap(\.calls)
+    let findings = incident.findingsOnCalls
+    let all = incident.failedCalls
     guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
     let consumers = wording.enumeration(all.map(\.consumer))
-    let (count, services) = (findings.callCount, wording.targets(of: all))
-    let isBrief = last - first < CivilCalendar.second
-    let start: WordingMilestone =
-      isBrief
-      ? .callFails(consumers: consumers, count: count, services: services)
-      : .callsFail(consumers: consumers, services: services)
-    var rows = milestone(at: first, .essential, words(start))
-    if !isBrief, !findings.contains(where: \.isOngoing) {
-      rows += milestone(
-        at: last, .essential, words(WordingMilestone.lastCall(count: count, services: services)))
+    let count = findings.callCount
+    let services = wording.targets(of: all)
+    var rows: [Milestone]
+    if last - first < CivilCalendar.second {
+      rows = milestone(
+        at: first, .essential, .callFails(consumers: consumers, count: count, services: services))
+    } else {
+      rows = milestone(at: first, .essential, .callsFail(consumers: consumers, services: services))
+      let end = findings.contains(where: \.isOngoing) ? nil : last
+      rows += milestone(at: end, .essential, .lastCall(count: count, services: services))
     }
     for alike in all.byProviderStop {
-      guard let address = alike[0].instance else { continue }
+      guard let instance = alike[0].instance.map(words.code) else { continue }
       rows += milestone(
-        at: alike[0].stoppedAt, .notable, series: "stop",
-        words(WordingMilestone.providerStops(instance: words.code(address))))
+        at: alike[0].stoppedAt, .notable, series: "stop", .providerStops(instance: instance))
     }
     return rows + consumerMilestones(incident.mainCalls?.calls ?? all[0])
   }
 
   /// When the consumer was without Nacos, and when it dropped the instance.
   private func consumerMilestones(_ calls: Facts.FailedCalls) -> [Milestone] {
-    let (consumer, instance) = (calls.consumer, words.code(calls.instance ?? ""))
-    let drop = milestone(
-      at: calls.instance == nil ? nil : calls.droppedAt, .notable,
-      words(WordingMilestone.consumerDrops(consumer: consumer, instance: instance)))
-    guard calls.causes.contains(.consumerDisconnected),
-      let period = wording.facts.consumers(named: calls.consumer).first?.disconnections
-        .first(where: { calls.first <= $0.to ?? .max && calls.last >= $0.from ?? .min })
-    else { return drop }
-    return drop
-      + milestone(
-        at: period.from, .essential, words(WordingMilestone.consumerDisconnects(consumer: consumer))
-      )
-      + milestone(
-        at: period.to, .notable, words(WordingMilestone.consumerReconnects(consumer: consumer)))
+    let consumer = calls.consumer
+    var rows: [Milestone] = []
+    if let instance = calls.instance.map(words.code) {
+      rows += milestone(
+        at: calls.droppedAt, .notable, .consumerDrops(consumer: consumer, instance: instance))
+    }
+    let failing = Facts.Interval(from: calls.first, to: calls.last)
+    let periods = facts.consumers(named: consumer).first?.disconnections
+    guard let period = periods?.first(where: failing.overlaps), calls.has(.consumerDisconnected)
+    else { return rows }
+    return rows + milestone(at: period.from, .essential, .consumerDisconnects(consumer: consumer))
+      + milestone(at: period.to, .notable, .consumerReconnects(consumer: consumer))
   }
 
   private func emptyServices() -> [Milestone] {
-    (incident.harm.isWidespread ? incident.emptyServicesWithoutRows : incident.emptyServices)
-      .flatMap { finding in
-        let service = { wording.subject(finding.subject.serviceOnly) }
-        return milestone(
-          at: finding.lastEmptiedAt, .notable, series: "emptied",
-          words(WordingMilestone.emptied(service: service())))
-          + milestone(
-            at: finding.healed == true ? finding.interval.to : nil, .notable, series: "refilled",
-            isRecovery: true, words(WordingMilestone.refilled(service: service())))
-      }
-  }
-
-  private func otherEmptyServices() -> [Milestone] {
-    incident.otherEmptyServices.flatMap { issue in
-      milestone(
-        at: issue.since, .notable, series: "emptied",
-        words(WordingMilestone.emptied(service: wording.subject(issue.subject.serviceOnly))))
+    func name(_ subject: Facts.Subject) -> RichText { wording.subject(subject.serviceOnly) }
+    func emptied(_ subject: Facts.Subject, at: Int64?) -> [Milestone] {
+      milestone(at: at, .notable, series: "emptied", .emptied(service: name(subject)))
     }
+    let findings =
+      incident.harm.isWidespread ? incident.emptyServicesWithoutRows : incident.emptyServices
+    var rows: [Milestone] = []
+    for finding in findings {
+      rows += emptied(finding.subject, at: finding.lastEmptiedAt)
+      guard finding.healed == true else { continue }
+      rows += milestone(
+        at: finding.interval.to, .notable, series: "refilled", isRecovery: true,
+        .refilled(service: name(finding.subject)))
+    }
+    return rows + incident.otherEmptyServices.flatMap { emptied($0.subject, at: $0.since) }
   }
 
   /// The rules whose findings are events that no other milestone shows.
@@ -230,43 +248,37 @@ struct IncidentTimeline {
       if incident.harm.isWidespread, finding.isAboutInstance || finding.matches(.massExpiry) {
         return false
       }
-      if areMain { return finding.severity > .info && finding.calls == nil }
+      if areMain { return finding.severity > .info && !finding.isAboutCalls }
+      guard finding.severity >= .warning, finding.verdict >= .likely else { return false }
       let isTrigger = incident.nodeProblems.first?.isExplained(by: finding) ?? finding.isReason
-      return finding.severity >= .warning && finding.verdict >= .likely
-        && (isTrigger || Self.eventRules.contains(finding.knownRule))
+      return isTrigger || Self.eventRules.contains(finding.knownRule)
     }
-    return chosen.grouped(by: \.kind).enumerated().flatMap { index, alike in
+    return chosen.grouped(by: \.kind).enumerated().flatMap { index, alike -> [Milestone] in
       let first = alike.min { $0.interval.from ?? .max < $1.interval.from ?? .max } ?? alike[0]
+      guard let from = first.interval.from, clock.isKnown(from) else { return [] }
       let priority: Milestone.Priority = areMain && index == 0 ? .essential : .notable
-      let from = first.interval.from
-      func sign() -> RichText {
-        let title = wording.localized(first.title) + wording.similarSuffix(alike.count - 1)
-        return first.isFromAnswers
-          ? words(WordingRegistry.firstAnswer(what: title))
-          : first.verdict < .likely ? title : words(WordingMilestone.firstSign(what: title))
-      }
-      var rows = milestone(at: from, priority, sign())
+      let start = milestone(at: from, priority) { firstSign(first, count: alike.count) }
       // The interval of any other ongoing finding ends with the logs.
       let hasEnd = first.isLoggedError || !alike.contains(where: \.isOngoing)
-      if !first.isAboutInstance, hasEnd, areMain || first.isReason, let from, !rows.isEmpty,
+      guard !first.isAboutInstance, hasEnd, areMain || first.isReason,
         let to = alike.compactMap(\.interval.to).max(), to - from >= CivilCalendar.second
-      {
-        rows += milestone(
-          at: to, index == 0 ? priority : .detail,
-          words(WordingMilestone.lastSign(time: wording.clock.second(from))))
-      }
-      return rows
+      else { return start }
+      let end = WordingMilestone.lastSign(time: clock.second(from))
+      return start + milestone(at: to, index == 0 ? priority : .detail, end)
     }
   }
 
+  private func firstSign(_ finding: Facts.Finding, count: Int) -> RichText {
+    let title = wording.localized(finding.title) + wording.similarSuffix(count - 1)
+    if finding.isFromAnswers { return words(WordingRegistry.firstAnswer(what: title)) }
+    return finding.verdict < .likely ? title : words(WordingMilestone.firstSign(what: title))
+  }
+
   private func endOfLogs(after all: [Milestone]) -> [Milestone] {
-    guard !incident.isOver, !incident.awaitsCheck, let first = all.map(\.at).min(),
-      let last = all.map(\.at).max(),
-      wording.facts.input != .answers, let end = wording.facts.span.to,
+    guard !incident.isOver, !incident.awaitsCheck, facts.input != .answers,
+      let first = all.map(\.at).min(), let last = all.map(\.at).max(), let end = facts.span.to,
       end - first >= CivilCalendar.second
     else { return [] }
-    return milestone(
-      at: max(end, last), .essential,
-      words(WordingMilestone.logsEnd(time: wording.clock.second(first))))
+    return milestone(at: max(end, last), .essential, .logsEnd(time: clock.second(first)))
   }
 }

@@ -17,6 +17,8 @@ package struct PostMortem {
   private let answer: ShortAnswer
   private let incidents: [Incident]
   private var words: Localizer { wording.words }
+  private var facts: Facts { wording.facts }
+  private var hasSeveralIncidents: Bool { incidents.count > 1 }
 
   package init(_ wording: Wording) {
     self.wording = wording
@@ -26,33 +28,36 @@ package struct PostMortem {
 
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
-    var body = [.heading(title, level: 1), .paragraph(header)] + caveats
+    let opening = [.heading(title, level: 1), .paragraph(header)] + caveats
     let ending = remainingTasks + standingRisks + routineEvents + closing
-    let freeLines =
-      Self.maxLines - (incidents.count > 1 ? 0 : MarkdownReport.lineCount(body + ending))
-    body +=
-      overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) } + ending
-      + KnownProblemsSection(wording).blocks()
-    return appendingAppendix(to: body)
+    var freeLines = Self.maxLines
+    if !hasSeveralIncidents { freeLines -= MarkdownReport.lineCount(opening + ending) }
+    let middle = overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) }
+    return appendingAppendix(to: opening + middle + ending + KnownProblemsSection(wording).blocks())
   }
 
   // MARK: opening
 
   /// The title of the main incident, or the state of a cluster that had none.
   package var title: RichText {
-    guard let main = incidents.first else {
-      if wording.tasks.isEmpty, !wording.facts.otherFilters.isEmpty,
-        wording.facts.inputProblems.isEmpty
-      {
-        return words(WordingReport.filteredTitle)
-      }
-      if isVerdictTitle { return answer.verdict.headline }
-      return wording.standingRisks.title(wording)?.clipped(to: Self.maxTitleLength)
-        ?? words(WordingReport.uncertainTitle)
-    }
+    guard let main = incidents.first else { return titleWithoutIncident }
     let title = IncidentSummary(main, wording).title.clipped(to: Self.maxTitleLength)
-    guard incidents.count > 1 else { return title }
+    guard hasSeveralIncidents else { return title }
     return words(WordingReport.severalTitle(count: incidents.count, title: title))
+  }
+
+  private var titleWithoutIncident: RichText {
+    if wording.tasks.isEmpty, !facts.otherFilters.isEmpty, facts.inputProblems.isEmpty {
+      return words(WordingReport.filteredTitle)
+    }
+    if isVerdictTitle { return answer.verdict.headline }
+    let risks = wording.standingRisks.tasks
+    guard let first = risks.first else { return words(WordingReport.uncertainTitle) }
+    let count = Set(risks.map(\.group)).count
+    let risk = words.clause(first.asFinding(among: facts.findings).title)
+    let title =
+      count == 1 ? WordingReport.riskTitle(risk: risk) : .risksTitle(count: count, risk: risk)
+    return words(title).clipped(to: Self.maxTitleLength)
   }
 
   private var isVerdictTitle: Bool {
@@ -61,10 +66,10 @@ package struct PostMortem {
 
   /// The time and state of a single incident, the verdict, and the logs that were read.
   private var header: RichText {
-    var facts = incidents.count == 1 ? [chapters[0].facts] : []
-    if !isVerdictTitle { facts.append(verdict) }
+    var parts = incidents.count == 1 ? [chapters[0].facts] : []
+    if !isVerdictTitle { parts.append(verdict) }
     let source = words(WordingReport.source(logs: answer.header + ScopeNotes(wording).clockNote()))
-    return [facts.joined(separator: " · "), source].joined(separator: " ")
+    return [parts.joined(separator: " · "), source].joined(separator: " ")
   }
 
   /// Whether the tasks, if there are any, include those of the main incident.
@@ -85,7 +90,7 @@ package struct PostMortem {
 
   /// A table of all incidents in time order; empty unless there are several.
   package var overview: [DocumentBlock] {
-    guard incidents.count > 1 else { return [] }
+    guard hasSeveralIncidents else { return [] }
     let rows = incidents.sorted(on: { $0.number ?? .max }, by: <).map { incident -> [RichText] in
       let chapter = IncidentChapter(incident: incident, wording: wording)
       return [
@@ -95,34 +100,33 @@ package struct PostMortem {
     }
     let note: WordingReport =
       chapters.count < incidents.count ? .someChapters(count: chapters.count) : .allChapters
-    return wording.table([.number, .when, .severity, .incident, .state], rows) + [
-      .paragraph(words(note))
-    ]
+    let table = wording.table([.number, .when, .severity, .incident, .state], rows)
+    return table + [.paragraph(words(note))]
   }
 
   // MARK: incidents
 
   /// The main incident and all that are at least a warning, the worst first.
   package var chapters: [IncidentChapter] {
-    incidents.filter { $0.rank == 0 || $0.severity >= .warning }.prefix(Self.maxChapters).map {
-      IncidentChapter(incident: $0, wording: wording)
-    }
+    let shown = incidents.filter { $0.rank == 0 || $0.severity >= .warning }
+    return shown.prefix(Self.maxChapters).map { IncidentChapter(incident: $0, wording: wording) }
   }
 
   /// A chapter that is too long loses its table of connections, and then its chart.
   private func blocks(of chapter: IncidentChapter, maxLines: Int) -> [DocumentBlock] {
-    let opening: [DocumentBlock] =
-      incidents.count > 1 ? [.heading(chapter.title, level: 2), .paragraph(chapter.facts)] : []
     func blocks(_ detail: IncidentChapter.Detail) -> [DocumentBlock] {
-      opening + chapter.parts(level: opening.isEmpty ? 2 : 3, detail)
+      guard hasSeveralIncidents else { return chapter.parts(level: 2, detail) }
+      let opening: [DocumentBlock] = [.heading(chapter.title, level: 2), .paragraph(chapter.facts)]
+      return opening + chapter.parts(level: 3, detail)
     }
     guard !wording.options.hasAppendix else { return blocks(.init(maxServices: .max)) }
-    let (incident, isMain) = (chapter.incident, chapter.incident.rank == 0)
-    // One instance can illustrate a story, but stands for little of a total.
-    var detail = IncidentChapter.Detail(
-      maxServices: isMain ? Self.maxServices.main : Self.maxServices.other,
-      hasChart: isMain || !incident.harm.isWidespread,
-      hasReach: isMain || ReachTable(wording).isNeeded(for: incident))
+    var detail = IncidentChapter.Detail(maxServices: Self.maxServices.main)
+    if chapter.incident.rank != 0 {
+      detail.maxServices = Self.maxServices.other
+      // One instance can illustrate a story, but stands for little of a total.
+      detail.hasChart = !chapter.incident.harm.isWidespread
+      detail.hasReach = ReachTable(wording).isNeeded(for: chapter.incident)
+    }
     var all = blocks(detail)
     for part in [\IncidentChapter.Detail.hasReach, \.hasChart]
     where MarkdownReport.lineCount(all) > maxLines {
@@ -137,14 +141,12 @@ package struct PostMortem {
     let described = Set(chapters.map(\.incident.rank))
     let tasks = incidents.filter { !described.contains($0.rank) }.flatMap(\.tasks)
     guard !tasks.isEmpty else { return [] }
-    let entries = ShortAnswerBuilder(wording).entries(tasks)
-    return wording.section(
-      .otherActions, [.checklist(entries.map { $0.listItem(wording) })] + commands(of: entries))
+    return wording.section(.otherActions, checklist(ShortAnswerBuilder(wording).entries(tasks)))
   }
 
-  private func commands(of entries: [ShortAnswer.Entry]) -> [DocumentBlock] {
-    let commands = entries.flatMap(\.commands)
-    return commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))]
+  private func checklist(_ entries: [ShortAnswer.Entry]) -> [DocumentBlock] {
+    [.checklist(entries.map { $0.listItem(wording) })]
+      + IncidentActions.blocks(ofCommands: entries.flatMap(\.commands))
   }
 
   // MARK: ending
@@ -152,19 +154,20 @@ package struct PostMortem {
   /// The most important events of logs without an incident, such as successful operations.
   package var routineEvents: [DocumentBlock] {
     guard incidents.isEmpty else { return [] }
-    let weights = wording.facts.operations.borrowed.filter {
+    let changes = facts.operations.borrowed.filter {
       $0.weight != nil && !$0.isAsked && !$0.setsZeroWeight
-    }.map {
+    }
+    let weights = changes.map { operation in
       ShortAnswer.Entry(
-        time: $0.began.map(wording.clock.second),
-        statements: [Statement(.harm, OperationWording(wording).describe($0))], weight: .ordinary,
-        evidence: $0.evidence)
+        time: operation.began.map(wording.clock.second),
+        statements: [Statement(.harm, OperationWording(wording).describe(operation))],
+        weight: .ordinary, evidence: operation.evidence)
     }
     let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries) + weights
     guard !entries.isEmpty else { return [] }
-    let shown = entries.indices.sorted { entries[$0].weight > entries[$1].weight }.prefix(
-      Self.maxRoutineEvents)
-    return [.list(shown.sorted().map { entries[$0].listItem(wording) })]
+    let byWeight = entries.indices.sorted { entries[$0].weight > entries[$1].weight }
+    let shown = byWeight.prefix(Self.maxRoutineEvents).sorted()
+    return [.list(shown.map { entries[$0].listItem(wording) })]
       + wording.leftOut(entries.count - Self.maxRoutineEvents)
   }
 
@@ -173,20 +176,17 @@ package struct PostMortem {
     let builder = ShortAnswerBuilder(wording)
     let entries = builder.entries(wording.standingRisks.tasks) + builder.risks()
     guard !entries.isEmpty else { return [] }
+    if hasSeveralIncidents {
+      return [.heading(words(WordingReport.outsideIncidents), level: 2)] + checklist(entries)
+    }
     let risks = entries.flatMap { $0.lines(words) + $0.evidence.prefix(1).map(wording.link) }
     let label = RichText.strong(words(WordingReport.risks(count: entries.count)))
-    guard incidents.count < 2 else {
-      return [
-        .heading(words(WordingReport.outsideIncidents), level: 2),
-        .checklist(entries.map { $0.listItem(wording) }),
-      ] + commands(of: entries)
-    }
-    return [.paragraph(label + words.colon + risks.joined(separator: " "))] + commands(of: entries)
+    return [.paragraph(label + words.colon + risks.joined(separator: " "))]
+      + IncidentActions.blocks(ofCommands: entries.flatMap(\.commands))
   }
 
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
   package var closing: [DocumentBlock] {
-    let facts = wording.facts
     let isNew = incidents.isEmpty || !facts.input.isHistory && facts.nodeProblems.isEmpty
     return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []
   }
@@ -198,26 +198,18 @@ package struct PostMortem {
       wording.options.hasAppendix ? Appendix(wording).parts : Appendix(unreadOf: wording).parts
     let numbering = CitationNumbering(body + parts)
     let lines = numbering.apply(to: EvidenceSection(wording).citedLines(in: body + parts))
-    let cited = DocumentBlock.part(
-      words(WordingHeading.evidence), level: 3, lines.isEmpty ? [] : [.evidence(lines)])
-    let appendix = ([cited] + parts).flatMap { part -> [DocumentBlock] in
-      guard case .part(let title, let level, let blocks) = part, !blocks.isEmpty else { return [] }
-      // The heading stays outside the fold, so that it survives in viewers that remove HTML.
-      return [.heading(title, level: level), .folded(label: words(WordingReport.show), blocks)]
+    // The heading stays outside the fold, so that it survives in viewers that remove HTML.
+    func folded(_ blocks: [DocumentBlock], below title: RichText, level: Int) -> [DocumentBlock] {
+      [.heading(title, level: level), .folded(label: words(WordingReport.show), blocks)]
     }
-    let hint: [DocumentBlock] =
-      wording.options.hasAppendix ? [] : [.paragraph(words(WordingReport.moreInAppendix))]
-    return numbering.apply(to: body + wording.section(.appendix, appendix + hint))
-  }
-}
-
-extension StandingRisks {
-  /// The title of a report without an incident, which names the first open risk; nil if none is open.
-  func title(_ wording: Wording) -> RichText? {
-    guard let first = tasks.first else { return nil }
-    let count = Set(tasks.map(\.group)).count
-    let risk = wording.words.clause(first.asFinding(among: wording.facts.findings).title)
-    return wording.words(
-      count == 1 ? WordingReport.riskTitle(risk: risk) : .risksTitle(count: count, risk: risk))
+    let heading = words(WordingHeading.evidence)
+    var appendix = lines.isEmpty ? [] : folded([.evidence(lines)], below: heading, level: 3)
+    for case .part(let title, let level, let blocks) in parts where !blocks.isEmpty {
+      appendix += folded(blocks, below: title, level: level)
+    }
+    if !wording.options.hasAppendix {
+      appendix.append(.paragraph(words(WordingReport.moreInAppendix)))
+    }
+    return numbering.apply(to: body + wording.section(.appendix, appendix))
   }
 }
