@@ -87,8 +87,7 @@ extension Facts {
 }
 
 extension Facts.Operation {
-  /// True if the server answered the request with an HTTP error.
-  package var isRejected: Bool { status ?? 200 >= 400 }
+  
 
   /// True for a successful update to weight 0, which operators use instead of an offline.
   package var setsZeroWeight: Bool { kind == .update && weight?.to == 0 && !isRejected }

@@ -112,7 +112,7 @@ struct IncidentLinks {
     var byEvidence: [String: Int] = [:]
     for index in operations.indices.reversed() {
       if openIDs.contains(operations[index].id) { byID[operations[index].id] = .operation(index) }
-      if operations[index].kind == .register, !operations[index].hasErrorStatus { continue }
+      if operations[index].kind == .register, !operations[index].isRejected { continue }
       for id in operations[index].evidence where citedIDs.contains(id) { byEvidence[id] = index }
     }
     for case .operation(let index) in troubles.map(\.member) {

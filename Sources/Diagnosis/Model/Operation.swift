@@ -85,14 +85,14 @@ extension Facts.Operation {
     return (best.kind, best.subject, best.verdict)
   }
 
-  /// True if the access log shows an error status for the request.
-  var hasErrorStatus: Bool { hasStatus(atLeast: 400) }
+    /// True if the node answered with an HTTP error; the operation may still have taken effect.
+  package var isRejected: Bool { hasStatus(atLeast: 400) }
   var hasServerErrorStatus: Bool { hasStatus(atLeast: 500) }
 
   private func hasStatus(atLeast limit: Int) -> Bool { status.map { $0 >= limit } == true }
 
   /// True for a failed write request whose instance no log line names.
-  package var isUnnamedFailure: Bool { kind == .write && subject.ip == nil && hasErrorStatus }
+  package var isUnnamedFailure: Bool { kind == .write && subject.ip == nil && isRejected }
 
   /// True for an offline, including one that only its lag identifies.
   package var isOffline: Bool { kind == .offline || kind == .write && hasLag }
@@ -104,7 +104,7 @@ extension Facts.Operation {
   /// True for an offline, online, delete or deregister request that was not rejected.
   package var isAsked: Bool {
     switch kind {
-    case .offline, .online, .delete, .deregister: !hasErrorStatus
+    case .offline, .online, .delete, .deregister: !isRejected
     default: false
     }
   }

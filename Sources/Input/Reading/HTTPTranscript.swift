@@ -7,7 +7,7 @@ import Primitives
 ///
 ///     {"name":"DEFAULT_GROUP@@orders","hosts":[…]}[ops@node1 ~]$ curl …
 ///
-/// This type only finds where commands and responses begin and end; `Reports` interprets them.
+/// This type only finds where commands and responses begin and end; `Diagnosis` interprets them.
 package struct HTTPTranscript: Sendable {
   /// A command and its output.
   package struct Exchange: Sendable {

@@ -37,7 +37,7 @@ extension IncidentTimeline {
 
   func requests(_ operations: some Sequence<Facts.Operation>) -> [Milestone] {
     operations.filter { $0.kind != .expire }.flatMap { request in
-      request.wasRejected
+      request.isRejected
         ? milestone(at: request.began, .notable, series: "failed") { describe(request) }
         : milestone(at: request.began, .detail, series: request.kind.rawValue) { describe(request) }
     }

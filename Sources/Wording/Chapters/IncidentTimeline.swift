@@ -148,7 +148,7 @@ struct IncidentTimeline: IncidentPart {
   /// When each kind of wrong listing began and ended, and the requests that failed.
   private func totals() -> [Milestone] {
     course(of: incident.harm) + emptiness(incident.harm.emptiness)
-      + requests(incident.operations.filter(\.wasRejected))
+      + requests(incident.operations.filter(\.isRejected))
   }
 
   func course(of all: Harm, _ priority: Milestone.Priority = .essential) -> [Milestone] {

@@ -75,7 +75,7 @@ struct InstanceTracks: TrackBuilder {
       let at = (from + (entry.interval.to ?? from)) / 2
       guard time.contains(at) else { return nil }
       return Marker(
-        at: at, sign: operation.wasRejected ? .failed : sign,
+        at: at, sign: operation.isRejected ? .failed : sign,
         tooltip: "\(clock.second(at)) \(OperationWording(wording).describe(operation))")
     }
   }

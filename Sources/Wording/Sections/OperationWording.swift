@@ -109,7 +109,7 @@ struct OperationWording: SectionBuilder {
   /// A clause that says whether the operation succeeded, and on which nodes.
   func result(of operation: Facts.Operation) -> RichText {
     let done = operation.effects.filter { $0.state == .applied }
-    if operation.wasRejected, let status = operation.status {
+    if operation.isRejected, let status = operation.status {
       if done.isEmpty { return words(WordingAnswer.failed(status: status)) }
       let nodes = wording.list(done.map(\.node))
       return words(WordingAnswer.failedAndDone(nodes: nodes, status: status))
@@ -178,7 +178,6 @@ struct OperationWording: SectionBuilder {
 extension Facts.Operation {
   /// Where the request was received or, if no log shows that, executed.
   var firstSeen: Facts.NodeInterval? { requestedAt ?? executedAt }
-  /// True if the node answered with an HTTP error; the operation may still have taken effect.
-  var wasRejected: Bool { status ?? 0 >= 400 }
+  
   fileprivate var firstNodeName: InputText { firstSeen?.node ?? "?" }
 }

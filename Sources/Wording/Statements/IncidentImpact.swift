@@ -84,7 +84,7 @@ struct IncidentImpact: IncidentPart {
 
   private func failedRequests() -> [RichText] {
     var sentences: [RichText] = []
-    let failed = incident.operations.filter(\.wasRejected)
+    let failed = incident.operations.filter(\.isRejected)
     if !failed.isEmpty {
       let nodes = wording.enumeration(failed.compactMap(\.entryNode))
       let time = span(failed.compactMap(\.began))

@@ -213,7 +213,7 @@ extension IncidentSummaryBuilder {
   /// Clears the usual suspect, if heartbeats followed or the instance came back, and the analysis has ruled it out.
   private func heartbeats(after operation: Facts.Operation) -> RichText? {
     let ruledOut = operation.differential.filter { $0.verdict == .ruledOut }.map(\.cause)
-    guard ruledOut.contains(.heartbeatAfterOffline), operation.isOffline, !operation.wasRejected
+    guard ruledOut.contains(.heartbeatAfterOffline), operation.isOffline, !operation.isRejected
     else { return nil }
     let isSuspected = facts.findings.borrowed.contains { finding in
       guard finding.subject.isSame(as: operation.subject) else { return false }

@@ -6,9 +6,9 @@ import Outputs
 // union of all member lists, and `ClusterReader` runs a `NodeReader` for each member, which asks through `curl`
 // without blocking (all in `nacoscope/API`). `Registry` holds the answers, how long they have differed, and what a
 // read may have missed; it is what `collect` stores. Like instance lists, the answers do not become events:
-// `RegistryMerger` merges them into the finished `ClusterStatus`, and lasting differences are added to the report as
-// findings (`Assessing/Answers`). With `nacos+k8s://`, `PodProxy` sends the same requests through a `KubectlProxy`,
-// and `MemberPods` finds each member's pod.
+// they are `Sighting`s that are applied to the facts, and lasting differences become findings (`Diagnosis/Sightings`).
+// With `nacos+k8s://`, `PodProxy` sends the same requests through a `KubectlProxy`, and `MemberPods` finds each
+// member's pod.
 
 /// Decides when the members are asked, and for what.
 ///

@@ -4,7 +4,7 @@ import Outputs
 
 /// The output formats of a report.
 ///
-/// To add one, add a case here and its renderer in `Reports`; options, help and messages derive from this type.
+/// To add one, add a case here and its renderer in `Outputs`; options, help and messages derive from this type.
 enum ReportFormat: String, Sendable, CaseIterable {
   case json
   case markdown = "md"
