@@ -4,13 +4,13 @@ import Primitives
 package struct IncidentLine {
   package let incident: Incident
   /// Empty if the logs have no times.
-  package let time: RichText
-  package var severity: Severity { incident.severity }
+  package private(set) var time = RichText()
   package let text: RichText
   /// The text below the line; usually empty.
   package private(set) var detail = RichText()
   /// Ids of the node problems, findings and operations that need no entry beside this line.
   private(set) var coveredIDs: [String] = []
+  var hasStep: Bool { incident.isOver && !detail.isEmpty }
 
   /// The number of incidents that get their next step in an answer that has no other advice.
   private static let maxAdvised = 2
@@ -21,34 +21,31 @@ package struct IncidentLine {
   package static func list(_ wording: Wording, lead: AnswerLead?, limit: Int) -> [IncidentLine] {
     guard wording.facts.input.isHistory, wording.incidents.count > 1 else { return [] }
     let showsAll = wording.options.showsAll
-    let advisedCount = lead == nil && wording.tasks.isEmpty ? maxAdvised : 0
+    let hasOtherAdvice = lead != nil || !wording.tasks.isEmpty
     return wording.incidents.prefix(showsAll ? .max : limit).enumerated().map { rank, incident in
-      var line = IncidentLine(incident, wording)
+      let builder = IncidentSummaryBuilder(incident: incident, wording: wording)
+      var line = IncidentLine(builder)
       guard incident.rank != lead?.incident.rank else { return line }
       guard showsAll || incident.nodeProblems.isEmpty else {
         // The line names a node problem, but only counts its consequences.
         line.coveredIDs = incident.problemsLikeMain.map(\.id)
         return line
       }
-      let builder = IncidentSummaryBuilder(incident: incident, wording: wording)
       line.coveredIDs = builder.draft().covers
       if showsAll {
         line.detail = builder.details
-      } else if rank < advisedCount, case let step = builder.nextStep(), !step.isEmpty {
-        line.detail = wording.asSentence(step)
+      } else if !hasOtherAdvice, rank < maxAdvised {
+        line.detail = wording.asSentence(builder.nextStep())
       }
       return line
     }.sorted(on: { $0.incident.number ?? .max }, by: <)
   }
 
-  private init(_ incident: Incident, _ wording: Wording) {
-    self.incident = incident
-    let builder = IncidentSummaryBuilder(incident: incident, wording: wording)
-    let start = builder.time(incident.start)
-    time =
-      start.map { incident.isOver ? $0 : wording.words(WordingNote.opened(time: $0)) }
-      ?? RichText()
+  private init(_ builder: IncidentSummaryBuilder) {
+    incident = builder.incident
     text = builder.causeAndHarm
+    guard let start = builder.time(incident.start) else { return }
+    time = incident.isOver ? start : builder.words(WordingNote.opened(time: start))
   }
 }
 
@@ -71,12 +68,10 @@ extension IncidentSummaryBuilder {
 
   fileprivate var causeAndHarm: RichText {
     if incident.kind == .failedCalls {
-      let cause = incident.mainCalls?.calls.flatMap(mainCause)
-      return cause.map { cause in
-        incident.findings.compactMap(\.calls).allSatisfy { $0.has(cause.cause) }
-          ? say(.because(cause: cause.clause, what: failedCallCount))
-          : say(.partlyBecause(cause: cause.clause, what: failedCallCount))
-      } ?? failedCallCount
+      guard let cause = incident.mainCalls?.calls.flatMap(mainCause) else { return failedCallCount }
+      return incident.findings.compactMap(\.calls).allSatisfy { $0.has(cause.cause) }
+        ? say(.because(cause: cause.clause, what: failedCallCount))
+        : say(.partlyBecause(cause: cause.clause, what: failedCallCount))
     }
     let cause =
       incident.mainProblem.map(title(ofProblem:))

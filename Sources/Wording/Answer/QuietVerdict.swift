@@ -1,6 +1,4 @@
-import Primitives
-
-/// Words the verdict on a report without findings.
+/// Words the verdict on facts without findings.
 struct QuietVerdict: SectionBuilder {
   private static let maxMeanings = 4
 
@@ -38,10 +36,10 @@ struct QuietVerdict: SectionBuilder {
     let harmless = Set(facts.harmless.map(\.pattern))
     let all = facts.meanings.prefix(Self.maxMeanings).map { meaning in
       let says = wording.localized(meaning.says)
-      return words(
-        harmless.contains(meaning.pattern)
-          ? WordingScope.meansNoHarm(count: meaning.count, says: says)
-          : .means(count: meaning.count, says: says))
+      guard harmless.contains(meaning.pattern) else {
+        return words(WordingScope.means(count: meaning.count, says: says))
+      }
+      return words(WordingScope.meansNoHarm(count: meaning.count, says: says))
     }.joined(separator: words.semicolon)
     // A user who asks about shutdown lines did not expect the shutdown.
     return facts.shutdown == nil ? .tooFew(meanings: all) : .stopped(meanings: all)

@@ -18,31 +18,34 @@ extension ShortAnswer {
   }
 
   private static func cut(_ entry: Entry, _ words: Localizer) -> [Statement] {
-    let all = entry.statements.map { Sentences.split(formatted: $0.text) }
-    let sizes = all.map { $0.map { wordCount($0.plainText) } }
+    let statements = entry.statements
+    let sentences = statements.map { Sentences.split(formatted: $0.text) }
+    let sizes = sentences.map { $0.map { wordCount($0.plainText) } }
     // The advice for a command stays whole, because it has the command's limits.
-    var kept = zip(entry.statements, all).map { one, sentences in
-      let isWhole =
-        one.role == .proof || one.role == .step && (!entry.commands.isEmpty || entry.keepsAdvice)
-      return Set(sentences.indices.prefix(isWhole ? sentences.count : one.role <= .step ? 1 : 0))
+    let isAdviceWhole = entry.keepsAdvice || !entry.commands.isEmpty
+    var kept = zip(statements, sentences).map { statement, sentences -> Set<Int> in
+      switch statement.role {
+      case .step where isAdviceWhole, .proof: Set(sentences.indices)
+      case .harm, .cause, .state, .step: Set(sentences.indices.prefix(1))
+      case .impact, .explanation, .action: []
+      }
     }
-    let counted = all.indices.filter { entry.statements[$0].role != .proof }
+    let counted = statements.indices.filter { statements[$0].role != .proof }
     func size(_ index: Int) -> Int { kept[index].reduce(0) { $0 + sizes[index][$1] } }
-    for index in counted.sorted(by: { entry.statements[$0].role < entry.statements[$1].role }) {
-      let one = entry.statements[index]
-      let limit = one.role == .step ? maxStepWords : maxTaskWords
-      for next in Array(one.keySentences) + all[index].indices where !kept[index].contains(next) {
+    for index in counted.sorted(by: { statements[$0].role < statements[$1].role }) {
+      let limit = statements[index].role == .step ? maxStepWords : maxTaskWords
+      let order = Array(statements[index].keySentences) + sentences[index].indices
+      for next in order where !kept[index].contains(next) {
         let more = sizes[index][next]
-        guard size(index) + more <= limit, counted.map(size).reduce(more, +) <= maxTaskWords else {
-          break
-        }
+        guard size(index) + more <= limit, counted.map(size).reduce(more, +) <= maxTaskWords
+        else { break }
         kept[index].insert(next)
       }
     }
-    return entry.statements.enumerated().compactMap { index, one in
-      guard kept[index].count < all[index].count else { return one }
-      let text = kept[index].sorted().map { all[index][$0] }.joined(separator: words.gap)
-      return text.isEmpty ? nil : Statement(one.role, text, topic: one.topic)
+    return statements.enumerated().compactMap { index, statement in
+      guard kept[index].count < sentences[index].count else { return statement }
+      let text = kept[index].sorted().map { sentences[index][$0] }.joined(separator: words.gap)
+      return text.isEmpty ? nil : Statement(statement.role, text, topic: statement.topic)
     }
   }
 

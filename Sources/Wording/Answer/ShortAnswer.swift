@@ -10,13 +10,12 @@ package struct ShortAnswer {
 
   /// One task or past event in the answer, with its time if known.
   package struct Entry {
-    /// The importance of an entry; the lowest is dropped first when space is short.
+    /// The lowest is dropped first when space is short.
     package enum Importance: Comparable {
       /// A successful operation.
       case ordinary
       /// Background that explains another entry.
       case context
-      /// A failure.
       case fault
       /// A full or partial outage of a node.
       case outage
@@ -66,6 +65,9 @@ package struct ShortAnswer {
     /// One sentence, such as "2 things left to do".
     package var headline: RichText
 
+    /// True if there is neither a task nor a doubt.
+    package var isClear: Bool { state == .well || state == .over }
+
     package var tone: SemanticColor {
       switch state {
       case .toDo: .critical
@@ -86,7 +88,7 @@ package struct ShortAnswer {
   package let summary: RichText
   /// The non-empty parts of the answer, the most important first.
   package var parts: [AnswerSection]
-  /// The list of incidents, in time order.
+  /// In time order.
   package let incidentLines: [IncidentLine]
   /// The wrong listings of the main incident, for outputs that omit an entry about one.
   package let wrongListings: RichText
@@ -99,28 +101,27 @@ package struct ShortAnswer {
   ///
   /// `parts` omits the events that the lead and the incident lines describe; without those, it has every task and event.
   package init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
-    let contents = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
+    let notes = ScopeNotes(wording)
+    let builder = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
     self.incidentLines = incidentLines
-    header = contents.header()
+    header = AnswerHeader(wording).text
     summary = lead?.text ?? RichText()
-    let tasks = wording.tasks
-    let toDo = contents.entries(tasks.filter(\.isCertain))
-    let toCheck = contents.entries(tasks.filter { !$0.isCertain })
-    verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
-    incidents = contents.incidentCount(after: verdict)
+    let toDo = builder.entries(wording.tasks.filter(\.isCertain))
+    let toCheck = builder.entries(wording.tasks.filter { !$0.isCertain })
+    verdict = builder.verdict(toDo: toDo.count, toCheck: toCheck.count)
+    incidents = builder.incidentCount(after: verdict).map { wording.words($0) } ?? RichText()
     scope =
-      ScopeNotes(wording).sentences() + contents.unfinishedStarts() + contents.lastStarts()
-      + contents.commonCause() + contents.lives() + contents.presentStates()
-      + contents.leadingConsumerLines()
-    caveats = contents.unshown(verdict) + ScopeNotes(wording).skippedErrors()
+      notes.sentences() + builder.unfinishedStarts() + builder.applicationNotes()
+      + InstanceLives(wording).lines + builder.leadingConsumerLines()
+    caveats = builder.unshown(verdict) + notes.skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),
       AnswerSection(title: .toCheck, entries: toCheck),
-      AnswerSection(title: .risks, entries: contents.risks()),
-      AnswerSection(title: .happened, entries: contents.happened()),
+      AnswerSection(title: .risks, entries: builder.risks()),
+      AnswerSection(title: .happened, entries: builder.happened()),
     ].filter { !$0.entries.isEmpty }
-    wrongListings = contents.wrongListings()
-    closing = contents.closing(hasTasks: !tasks.isEmpty, isEndKnown: !incidents.isEmpty)
+    wrongListings = builder.wrongListings()
+    closing = builder.closing(isEndKnown: !incidents.isEmpty) ?? RichText()
   }
 }
 
@@ -144,8 +145,7 @@ extension ShortAnswer.Entry {
 
   /// The entry with its time and the lines that prove it.
   func listItem(_ wording: Wording) -> RichText {
-    let proof = wording.links(evidence, limit: 2)
-    return [time.map { .strong($0) } ?? RichText(), paragraph(wording.words), proof]
-      .joined(separator: " ")
+    [time.map(RichText.strong), paragraph(wording.words), wording.links(evidence, limit: 2)]
+      .compactMap(\.self).joined(separator: " ")
   }
 }

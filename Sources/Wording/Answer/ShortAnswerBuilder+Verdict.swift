@@ -1,177 +1,118 @@
 import Primitives
 
-/// The first and the last sentence of the answer.
+// The first line of the answer, and the caveats that limit it.
 extension ShortAnswerBuilder {
-  private var problems: [Facts.Finding] {
+  typealias Verdict = ShortAnswer.Verdict
+
+  /// The warnings and logged errors that no node problem or unresolved issue covers.
+  var problems: [Facts.Finding] {
     standaloneFindings.filter { $0.severity >= .warning || $0.isLoggedError }
   }
 
   /// True if the input is a short excerpt that contains errors.
-  var isAboutErrors: Bool { !facts.input.isHistory && problems.contains(where: \.isLoggedError) }
+  var isAboutErrors: Bool { !isHistory && standaloneFindings.contains(where: \.isLoggedError) }
 
-  private var isQuiet: Bool {
-    facts.nodeProblems.isEmpty && facts.unresolvedIssues.isEmpty && problems.isEmpty
-      && facts.wrongListings.isEmpty
+  var isQuiet: Bool {
+    facts.nodeProblems.isEmpty && facts.unresolvedIssues.isEmpty && facts.wrongListings.isEmpty
+      && problems.isEmpty
   }
 
-  /// True for a few lines whose errors are all harmless, so that the others are what the user asks about.
-  private var showsMoreThanHarmlessErrors: Bool {
-    isAboutErrors && (facts.showsChange || !facts.readings.isEmpty) && facts.nodeProblems.isEmpty
-      && problems.allSatisfy { $0.disposition == .harmless }
+  /// True if nothing went wrong, or if a few lines have only harmless errors and the user asks about the others.
+  var hasNoFault: Bool {
+    if isQuiet { return true }
+    guard isAboutErrors, facts.nodeProblems.isEmpty else { return false }
+    let showsMore = facts.showsChange || !facts.readings.isEmpty
+    return showsMore && problems.allSatisfy { $0.disposition == .harmless }
   }
 
   /// The verdict, given the numbers of entries to do and to check.
-  func verdict(toDo: Int, toCheck: Int) -> ShortAnswer.Verdict {
-    if toDo > 0 {
-      let says: WordingVerdict =
-        toCheck > 0 ? .both(checks: toCheck, count: toDo) : .toDo(count: toDo)
-      return .init(state: .toDo, headline: words(says))
+  func verdict(toDo: Int, toCheck: Int) -> Verdict {
+    switch (toDo, toCheck) {
+    case (0, 0): verdictWithoutTasks()
+    case (0, _): verdict(.toCheck, WordingVerdict.toCheck(count: toCheck))
+    case (_, 0): verdict(.toDo, WordingVerdict.toDo(count: toDo))
+    default: verdict(.toDo, WordingVerdict.both(checks: toCheck, count: toDo))
     }
-    if toCheck > 0 {
-      return .init(
-        state: .toCheck, headline: words(WordingVerdict.toCheck(count: toCheck)))
-    }
-    if !unfinishedStarts().isEmpty {
-      return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
-    }
+  }
+
+  func verdict(_ state: Verdict.State, _ headline: some MessageArgument) -> Verdict {
+    .init(state: state, headline: words(headline))
+  }
+
+  private func verdictWithoutTasks() -> Verdict {
+    if !unfinishedStarts().isEmpty { return verdict(.unknown, WordingAnswer.endsInStart) }
     if let stale = staleListVerdict() { return stale }
     let quiet = QuietVerdict(wording).verdict
-    let unseen = askedTimelines.flatMap(\.nodesNotShown)
-    if !unseen.isEmpty, quiet.state != .unknown {
-      return .init(
-        state: .unknown,
-        headline: words(WordingVerdict.notShown(nodes: wording.enumeration(unseen))))
-    }
-    if isQuiet || showsMoreThanHarmlessErrors { return quiet }
     // An all-clear requires logs that were fully read and understood.
-    let isFew = isAboutErrors && facts.inputProblems.isEmpty
-    return quiet.state == .unknown
-      ? .init(state: .unknown, headline: words(isFew ? WordingVerdict.noCertainFault : .incomplete))
-      : .init(
-        state: .over, headline: words(WordingVerdict.noTask))
+    guard quiet.state != .unknown else {
+      if hasNoFault { return quiet }
+      let isFew = isAboutErrors && facts.inputProblems.isEmpty
+      return verdict(.unknown, isFew ? WordingVerdict.noCertainFault : .incomplete)
+    }
+    let unseen = InstanceLives(wording).askedTimelines.flatMap(\.nodesNotShown)
+    guard unseen.isEmpty else {
+      return verdict(.unknown, WordingVerdict.notShown(nodes: wording.enumeration(unseen)))
+    }
+    return hasNoFault ? quiet : verdict(.over, WordingVerdict.noTask)
   }
 
-  /// A sentence on how many incidents there were and whether they are over; empty if the input cannot show that.
-  func incidentCount(after verdict: ShortAnswer.Verdict) -> RichText {
-    guard facts.input.isHistory else { return RichText() }
-    let all = wording.incidents
-    guard !all.isEmpty else {
-      let isComplete = verdict.state != .well && QuietVerdict(wording).verdict.state == .well
-      return isComplete ? words(WordingVerdict.noIncident) : RichText()
+  /// How many incidents there were and whether they are over; nil if the input cannot show that.
+  func incidentCount(after verdict: Verdict) -> WordingVerdict? {
+    guard isHistory else { return nil }
+    let count = wording.incidents.count
+    guard count > 0 else {
+      guard verdict.state != .well, QuietVerdict(wording).verdict.state == .well else { return nil }
+      return .noIncident
     }
-    let open = all.filter { !$0.isOver }
-    let ends = all.compactMap(\.interval.to)
-    let count = all.count
-    // Undated times cannot be compared with dated ones.
-    let end = Set(ends.map(SyntheticTime.holds)).count == 1 ? time(ends.max()) : nil
-    let message: WordingVerdict =
-      if open.isEmpty {
-        end.map { .overSince(count: count, time: $0) } ?? .over(count: count)
-      } else if open.flatMap(\.tasks).contains(where: \.isCertain) {
-        open.count == count ? .notOver(count: count) : .someNotOver(count: count, open: open.count)
-      } else {
-        open.count == count
-          ? .mayNotBeOver(count: count) : .someMayNotBeOver(count: count, open: open.count)
-      }
-    return words(message)
+    let open = wording.incidents.filter { !$0.isOver }
+    guard !open.isEmpty else {
+      let end = lastEnd(of: wording.incidents.map(\.interval))
+      return end.map { .overSince(count: count, time: $0) } ?? .over(count: count)
+    }
+    let isCertain = open.flatMap(\.tasks).contains(where: \.isCertain)
+    return switch (isCertain, open.count) {
+    case (true, count): .notOver(count: count)
+    case (true, _): .someNotOver(count: count, open: open.count)
+    case (false, count): .mayNotBeOver(count: count)
+    case (false, _): .someMayNotBeOver(count: count, open: open.count)
+    }
   }
 
-  /// The closing sentence: what to investigate and, unless the first line has that, when the problems ended.
-  func closing(hasTasks: Bool, isEndKnown: Bool) -> RichText {
-    if facts.input == .answers { return isQuiet ? RichText() : words(WordingRegistry.addLogs) }
-    if facts.input == .responses { return RichText() }
-    if !facts.readings.isEmpty, isQuiet || showsMoreThanHarmlessErrors {
-      return facts.readings.map { wording.localized($0) }.joined(separator: words.gap)
-    }
-    guard !isQuiet else {
-      if !facts.input.hasRecords || facts.inputProblems.contains(where: \.isRejection) {
-        return RichText()
-      }
-      let isUnknown = facts.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
-      let isOpen =
-        !facts.input.isHistory && (isUnknown || !facts.meanings.isEmpty) && facts.shutdown == nil
-      let isClean = facts.input.logs == .applications && !isUnknown
-      if isOpen, facts.showsChange { return words(WordingAnswer.changeShown) }
-      if isOpen { return words(isClean ? WordingAnswer.noFaultShown : .noErrorShown) }
-      // Users will see these lines in the logs and wonder about them.
-      let harmless = facts.harmless.reduce(0) { $0 + $1.count }
-      return harmless > 0 && facts.meanings.isEmpty
-        ? words(WordingAnswer.harmlessLines(count: harmless)) : RichText()
-    }
-    guard !facts.nodeProblems.isEmpty else {
-      // Suggest a bug only if no cause is known.
-      let isOpen = !problems.contains { $0.isLeftToDo || $0.isUnsettledError && !$0.mayBeBug }
-      let mayBeBug = hasTasks && isAboutErrors && isOpen
-      let version = mayBeBug ? words(WordingAnswer.suspectVersion) + words.gap : RichText()
-      if let from = facts.span.from, let to = facts.span.to, to - from < Facts.minCoverageMs,
-        facts.shutdown == nil, problems.contains(where: \.isUnsettledError)
-      {
-        return version + words(WordingAnswer.tooShort)
-      }
-      if hasTasks, isAboutErrors { return version + words(WordingAnswer.unproved) }
-      // For longer logs the answer does not list every notice.
-      let listed = problems.filter {
-        !facts.input.isHistory || $0.severity >= .warning
-      }
-      if !hasTasks, facts.input != .history(.applications) || facts.lastStarts.isEmpty,
-        problems.allSatisfy({ $0.isStatedByLog && $0.healed == true }),
-        let over = areOver(listed)
-      {
-        return isEndKnown && !wording.incidents.isEmpty ? RichText() : over
-      }
-      let areNodesWell =
-        facts.includesNodeProblems && facts.input.isHistory && facts.input.logs != .requests
-        && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
-        && lags.isEmpty
-        && facts.wrongListings.allSatisfy {
-          $0.mechanism == .cameBack || $0.mechanism == .requestFailed
-        }
-        && problems.allSatisfy { $0.calls == nil && !$0.isIgnoredList }
-        && !problems.contains(where: \.isFromAnswers)
-      return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
-    }
-    // Ongoing problems are listed as tasks instead.
-    let isFailing = standaloneFindings.contains { $0.isLoggedError && $0.isLeftToDo }
-    guard !isFailing, facts.nodeProblems.allSatisfy(\.isOver) else { return RichText() }
-    // A past restart or slowdown of a single server says nothing about its tasks.
-    let isSingle =
-      facts.nodes.count == 1
-      && facts.nodeProblems.allSatisfy { [.down, .slow, .logHole].contains($0.kind) }
-    let isRoutine = isSingle && facts.nodeProblems.allSatisfy { $0.kind == .down }
-    if isSingle && hasTasks || isRoutine { return RichText() }
-    let end = isEndKnown ? nil : time(facts.nodeProblems.compactMap(\.interval.to).max())
-    let says = end.map { words(WordingVerdict.recovered(time: $0)) } ?? RichText()
-    // A misconfiguration that ended has been fixed, so earlier problems need no advice.
-    let fixTimes = facts.nodeProblems.filter { $0.kind == .misconfigured }.compactMap(
-      \.interval.to)
-    let advised = NodeProblemGroup.of(facts.nodeProblems).lazy
-      .filter { one in
-        !selection.has(.step(for: one.first.id)) && isRecent(one.interval)
-          && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
-      }
-      .compactMap { ProblemGroupWording(wording).advice($0).first }
-    let step = advised.first.map {
-      words(WordingVerdict.againstRepeat(step: wording.words.clause($0)))
-    }
-    return [says, step.map(wording.asSentence) ?? RichText()].joined(separator: words.gap)
+  /// The latest end; nil if it is unknown, or if undated times would have to be compared with dated ones.
+  func lastEnd(of intervals: [Facts.Interval]) -> RichText? {
+    let ends = intervals.compactMap(\.to)
+    return Set(ends.map(SyntheticTime.holds)).count == 1 ? time(ends.max()) : nil
   }
 
-  /// True for a minor error of an application that is no sign of a node's failure, such as an empty list.
+  /// A sentence for each node that is still starting when its logs end and that no task mentions.
+  func unfinishedStarts() -> [RichText] {
+    // An excerpt can end anywhere, and unread input may show that the start finished.
+    guard !facts.starting.isEmpty, isHistory, facts.inputProblems.isEmpty else { return [] }
+    let tasks = wording.tasks.filter(\.isCertain).map { $0.asFinding(among: facts.findings) }
+    let reportedNodes = Set(tasks.flatMap(\.nodes.affected))
+    let starts = facts.starting.filter { !reportedNodes.contains($0.node) }.prefix(Self.maxNames)
+    return starts.compactMap { node, since in
+      time(since).map { words(WordingAnswer.notUp(node: node, time: $0)) }
+    }
+  }
+
+  /// Caveats about faults that the input cannot show, to add if no task was found.
   ///
-  /// Beside an incident it may be a symptom, so the answer then makes no claim about the nodes.
-  private func isApplicationNotice(_ one: Facts.Finding) -> Bool {
-    facts.input.logs != .applications && one.severity == .notice && one.lost == nil
-      && !one.isUnsettledError && wording.incidents.isEmpty
-      && !one.nodes.affected.isEmpty && one.nodes.affected.allSatisfy(facts.applications.contains)
-  }
-
-  /// A sentence with the time of the last error, or nil if that is unknown.
-  private func areOver(_ errors: [Facts.Finding]) -> RichText? {
-    let ends = errors.compactMap(\.interval.to)
-    // Undated times cannot be compared with dated ones.
-    guard Set(ends.map(SyntheticTime.holds)).count == 1 else { return nil }
-    return time(ends.max()).map {
-      words(WordingAnswer.errorsOver(time: $0))
+  /// Only an access log shows a request that had no effect, and only logs show that raft works.
+  func unshown(_ verdict: Verdict) -> [RichText] {
+    if !facts.input.hasRecords, !facts.members.isEmpty {
+      guard wording.tasks.isEmpty, facts.leavesRaftUnproved else { return [] }
+      return [words(WordingRegistry.raftUnproved)]
     }
+    let isLimited = verdict.state == .unknown && !ScopeNotes(wording).skippedErrors().isEmpty
+    guard facts.input.logs != .applications, verdict.isClear || isLimited && facts.input.hasRecords
+    else { return [] }
+    var caveats: [WordingScope] = []
+    if facts.registry == nil, facts.unreadMemberCount != 0 {
+      caveats.append(.unreadMembers(count: facts.unreadMemberCount))
+    }
+    let accessLogs = facts.nodes.flatMap(\.logs).filter { $0.log == LogKind.access.name }
+    if accessLogs.allSatisfy({ $0.records == 0 }) { caveats.append(.noAccessLog) }
+    return caveats.map { words($0) }
   }
 }

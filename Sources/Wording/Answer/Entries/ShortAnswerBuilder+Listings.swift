@@ -13,69 +13,60 @@ extension ShortAnswerBuilder {
     var entries: [Entry] = []
     for incident in wording.incidents {
       let stale = staleInstances(of: incident)
-      if !isFew, stale.count > 1 {
-        if wording.options.showsAll || !stale.allSatisfy(isDescribed) {
-          entries.append(entry(ofStale: stale))
-        }
-      } else {
+      if isFew || stale.count < 2 {
         for rows in stale where !isDescribed(rows) {
           let operation = operations.first { rows[0].operations.contains($0.id) }
           entries.append(operation.flatMap { entry($0, .outage) } ?? entry(ofStale: [rows]))
         }
+      } else if wording.options.showsAll || !stale.allSatisfy(isDescribed) {
+        entries.append(entry(ofStale: stale))
       }
       let missing = incident.harm.of(.missing)
       if !missing.instances.allSatisfy(isDescribed) {
         entries.append(entry(HarmWording(wording).sentence(on: missing), missing.rows))
       }
     }
-    let others = selection.remaining(operations).filter {
-      wording.wrongListings(after: $0).isEmpty
+    for index in entries.indices {
+      // They name their cause, so they can stand in for the entry of that node problem.
+      entries[index].rank = 1
+      entries[index].isWrongListing = true
     }
-    // They name their cause, so they can stand in for the entry of that node problem.
-    return entries.map {
-      var entry = $0
-      (entry.rank, entry.isWrongListing) = (1, true)
-      return entry
-    } + others.prefix(max(0, Self.maxNames - entries.count)).compactMap { entry($0, .fault) }
+    let others = selection.remaining(operations).filter { wording.wrongListings(after: $0).isEmpty }
+    let room = max(0, Self.maxNames - entries.count)
+    return entries + others.prefix(room).compactMap { entry($0, .fault) }
   }
 
   /// The wrong listings of the main incident that neither its summary nor a task describes, in a sentence for each kind.
   func wrongListings() -> RichText {
     guard let main = wording.incidents.first else { return RichText() }
-    let open = Set(facts.unresolvedIssues.compactMap(\.operation))
-    let stale = staleInstances(of: main).filter {
-      !isDescribed($0) && open.isDisjoint(with: $0[0].operations)
-    }
+    let open = unresolvedOperations
+    let stale = staleInstances(of: main)
+      .filter { !isDescribed($0) && open.isDisjoint(with: $0[0].operations) }
     // Harm that is over must not push the command of a task off the screen.
     let hasCommand = wording.tasks.contains { $0.command != nil }
     let missing = main.wrongListings.borrowed.filter {
       $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
     }
-    let first =
-      stale.isEmpty
-      ? RichText() : entry(ofStale: stale).paragraph(words)
-    return [first, HarmWording(wording).sentence(on: Harm(missing))].joined(separator: words.gap)
+    let kept = stale.isEmpty ? nil : entry(ofStale: stale).gist
+    return paragraph(kept, HarmWording(wording).sentence(on: Harm(missing)))
   }
 
   /// A request that failed or was undone has the entry of its finding instead.
   private func staleInstances(of incident: Incident) -> [[Facts.WrongListing]] {
     incident.harm.of(.stale).instances.filter { rows in
-      rows.contains {
-        $0.operations.isEmpty || ![.cameBack, .requestFailed].contains($0.mechanism)
-      }
+      rows.contains { $0.operations.isEmpty || !$0.isDueToRequest }
     }
   }
 
   private func isDescribed(_ rows: [Facts.WrongListing]) -> Bool {
-    (rows[0].operations + [rows[0].finding].compactMap(\.self)).contains {
-      selection.has(.item($0))
-    }
+    let ids = rows[0].operations + [rows[0].finding].compactMap(\.self)
+    return ids.contains { selection.has(.item($0)) }
   }
 
   /// One entry for the rows of several instances, the longest first.
   private func entry(ofStale instances: [[Facts.WrongListing]]) -> Entry {
-    let services = instances.grouped { $0[0].subject.serviceOnly }.enumerated().map {
-      order, alike in
+    let services = instances.grouped { $0[0].subject.serviceOnly }
+    let listings = services.enumerated().map { order, alike in
       let subject = alike[0][0].subject
       let name = wording.subject(instances.count == 1 ? subject.short : subject.serviceOnly)
       guard order < Self.maxTimedServices else { return name }
@@ -85,17 +76,16 @@ extension ShortAnswerBuilder {
           ? WordingAnswer.keptFor(time: time, what: name) : .keptSoFar(time: time, what: name))
     }
     let rows = instances.flatMap(\.self)
-    let says = WordingAnswer.keptMany(
+    let message = WordingAnswer.keptMany(
       count: instances.count,
-      listings: wording.abbreviatedList(services, Self.maxServices, separator: words.listComma),
+      listings: wording.abbreviatedList(listings, Self.maxServices, separator: words.listComma),
       nodes: wording.enumeration(rows.map(\.node)))
-    return entry(words(says), rows)
+    return entry(words(message), rows)
   }
 
-  private func entry(_ says: RichText, _ rows: [Facts.WrongListing]) -> Entry {
-    Entry(
-      at: rows.interval.from ?? 0,
-      time: wording.period(rows.interval, isOver: rows.allSatisfy(\.isOver)),
-      statements: [Statement(.harm, says)], weight: .outage, evidence: rows[0].evidence)
+  private func entry(_ text: RichText, _ rows: [Facts.WrongListing]) -> Entry {
+    let period = rows.interval
+    let time = wording.period(period, isOver: rows.allSatisfy(\.isOver))
+    return event(text, at: period.from, label: time, weight: .outage, evidence: rows[0].evidence)
   }
 }

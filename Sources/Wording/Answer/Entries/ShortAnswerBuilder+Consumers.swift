@@ -1,6 +1,6 @@
 import Primitives
 
-/// Says which consumer kept an instance too long, in an answer that is narrowed to one subject.
+// Says which consumer kept an instance too long, in an answer that is narrowed to one subject.
 extension ShortAnswerBuilder {
   private struct KeptInstance {
     var timeline: Facts.Timeline
@@ -12,7 +12,7 @@ extension ShortAnswerBuilder {
   private func keptInstances() -> [KeptInstance] {
     guard let word = facts.askedName else { return [] }
     let asked = facts.askedConsumers
-    let end = wording.lastMoment
+    let end = facts.lastMoment
     let all = facts.timelines.flatMap { timeline in
       let withdrawn = timeline.withdrawnPeriods
       let isNamed = timeline.subject.names.contains(word)
@@ -28,17 +28,17 @@ extension ShortAnswerBuilder {
   /// The verdict that replaces an all-clear while a consumer's last list has a withdrawn instance.
   func staleListVerdict() -> ShortAnswer.Verdict? {
     guard let kept = keptInstances().first, kept.period.to == nil else { return nil }
-    let says = WordingConsumer.staleList(
+    let message = WordingConsumer.staleList(
       consumer: kept.consumer.name, instance: wording.subject(kept.timeline.subject))
-    return .init(state: .unknown, headline: words(says))
+    return verdict(.unknown, message)
   }
 
   /// The answer about a consumer, placed above the summary and the tasks, which could otherwise use up the screen.
   func leadingConsumerLines() -> [RichText] {
     guard let word = facts.askedName, !facts.consumers(named: word).isEmpty,
-      !wording.tasks.isEmpty || lead != nil
+      !wording.tasks.isEmpty || lead != nil, let kept = keptInstances().first
     else { return [] }
-    return keptInstances().first.map { entry($0).lines(words) } ?? []
+    return entry(kept).lines(words)
   }
 
   /// Entries for the instances that were kept longest, and for consumers that were asked about and kept none.
@@ -56,13 +56,17 @@ extension ShortAnswerBuilder {
       .prefix(Self.maxNames).map(entry)
     guard leadingConsumerLines().isEmpty else { return Array(entries.dropFirst()) }
     // This entry answers the question, so it is the last to be dropped.
-    if !asked.isEmpty, !entries.isEmpty { (entries[0].weight, entries[0].rank) = (.outage, .max) }
+    if !asked.isEmpty, !entries.isEmpty {
+      entries[0].weight = .outage
+      entries[0].rank = .max
+    }
     return entries
   }
 
   private func entry(_ kept: KeptInstance) -> Entry {
     let period = kept.period
-    let (name, instance) = (kept.consumer.name, wording.subject(kept.timeline.subject))
+    let name = kept.consumer.name
+    let instance = wording.subject(kept.timeline.subject)
     let message: WordingConsumer =
       switch (period.node, period.to.map(clock.second)) {
       case (nil, nil): .stillLists(consumer: name, instance: instance)
@@ -71,45 +75,42 @@ extension ShortAnswerBuilder {
       case (let node?, let time?):
         .keptFromNode(consumer: name, instance: instance, node: node, time: time)
       }
+    let interval = Facts.Interval(from: period.from, to: period.to)
+    let clauses = [words(message), earlierDrops(than: kept, during: interval)].compactMap(\.self)
+    return event(
+      clauses.joined(separator: words.semicolon) + words.stop, at: period.from,
+      label: wording.period(interval, isOver: period.to != nil), weight: .context,
+      evidence: kept.consumer.drops.first { $0.from == period.to }?.evidence ?? [])
+  }
+
+  /// The other consumers that dropped the instance in the meantime, if any did.
+  private func earlierDrops(than kept: KeptInstance, during period: Facts.Interval) -> RichText? {
     // A drop may be logged before the request that caused it is answered.
-    let since = period.from - Facts.Timeline.usualDelayMs
-    let until = (period.to ?? .max) - Facts.Timeline.usualDelayMs
-    let earlier = kept.timeline.consumers.filter { $0.name != kept.consumer.name }.compactMap {
-      other in
+    let since = period.start - Facts.Timeline.usualDelayMs
+    let until = period.upperBound - Facts.Timeline.usualDelayMs
+    let others = kept.timeline.consumers.filter { $0.name != kept.consumer.name }
+    let drops = others.compactMap { other in
       other.drops.compactMap(\.from).first { $0 >= since && $0 < until }.map { (other.name, $0) }
     }
-    var clauses = [words(message)]
-    if let last = earlier.map(\.1).max() {
-      let names = wording.abbreviatedList(earlier.map(\.0).sorted(), Self.maxNames)
-      clauses.append(
-        words(WordingConsumer.othersDropped(names: names, time: clock.second(last))))
-    }
-    let interval = Facts.Interval(from: period.from, to: period.to)
-    return Entry(
-      at: period.from, time: wording.period(interval, isOver: period.to != nil),
-      statements: [Statement(.harm, clauses.joined(separator: words.semicolon) + words.stop)],
-      weight: .context,
-      evidence: kept.consumer.drops.first { $0.from == period.to }?.evidence ?? [])
+    guard let last = drops.map(\.1).max() else { return nil }
+    let names = wording.abbreviatedList(drops.map(\.0).sorted(), Self.maxNames)
+    return words(WordingConsumer.othersDropped(names: names, time: clock.second(last)))
   }
 
   /// Where a consumer gets its lists, and the instance that it dropped last.
   private func entry(_ consumer: Facts.Consumer) -> Entry {
-    let (name, count) = (consumer.name, consumer.serviceCount)
-    var text = words(
+    let name = consumer.name
+    let count = consumer.serviceCount
+    let text = words(
       consumer.node.map { WordingConsumer.holdsFromNode(consumer: name, count: count, node: $0) }
         ?? .holds(consumer: name, count: count))
     let drops = facts.timelines.compactMap { timeline in
-      let drop = timeline.consumers.first { $0.name == consumer.name }?.drops.last
-      return drop.map { (subject: timeline.subject, at: $0.from ?? 0, evidence: $0.evidence) }
+      let drop = timeline.consumers.first { $0.name == name }?.drops.last
+      return drop.map { (subject: timeline.subject, at: $0.interval.start, evidence: $0.evidence) }
     }
     let last = drops.max { $0.at < $1.at }
-    if let last {
-      text +=
-        words.gap + words(WordingConsumer.lastDrop(instance: wording.subject(last.subject)))
-    }
-    return Entry(
-      at: last?.at ?? 0, time: time(last?.at), statements: [Statement(.harm, text)],
-      weight: .ordinary,
-      evidence: last?.evidence ?? [])
+    let drop = last.map { words(WordingConsumer.lastDrop(instance: wording.subject($0.subject))) }
+    return event(
+      paragraph(text, drop), at: last?.at, weight: .ordinary, evidence: last?.evidence ?? [])
   }
 }
