@@ -11,7 +11,7 @@ struct DeployCheckWording {
   let service: InputText?
 
   private var address: InputText { check.expectation.address }
-  private var isOffline: Bool { check.expectation.goal == .offline }
+  private var settleTime: RoundedDuration { RoundedDuration(check.expectation.settleMs) }
 
   var headline: Message {
     if let refusal = check.refusal { return sentence(on: refusal) }
@@ -55,10 +55,7 @@ struct DeployCheckWording {
     case .startUnknown: text(.sinceUnknown)
     case .notConfirmed: text(.notConfirmed(address: address))
     case .notSettled(let heldMs):
-      text(
-        .notSettled(
-          address: address, held: RoundedDuration(heldMs),
-          settle: RoundedDuration(check.expectation.settleMs)))
+      text(.notSettled(address: address, held: RoundedDuration(heldMs), settle: settleTime))
     }
   }
 
@@ -66,12 +63,12 @@ struct DeployCheckWording {
     let count = dissent.names.count
     let names = list(dissent.names)
     let service = list(dissent.services)
-    return switch (isOffline, isFirst) {
-    case (true, true):
+    return switch (check.expectation.goal, isFirst) {
+    case (.offline, true):
       text(.stillListed(address: address, count: count, names: names, service: service))
-    case (true, false): text(.alsoListed(count: count, names: names, service: service))
-    case (false, true): text(.notOnline(address: address, names: names, service: service))
-    case (false, false): text(.alsoNotOnline(names: names, service: service))
+    case (.offline, false): text(.alsoListed(count: count, names: names, service: service))
+    case (.online, true): text(.notOnline(address: address, names: names, service: service))
+    case (.online, false): text(.alsoNotOnline(names: names, service: service))
     }
   }
 

@@ -2,11 +2,16 @@ package import Primitives
 
 /// The output of `status`: the verdict, the table of instances, and notes on lagging and unknown cells.
 package struct StatusDocument {
+  package typealias Cell = ClusterStatus.Cell
+  package typealias Column = (title: RichText, cell: (ClusterStatus.Row) -> RichText)
+
   package let wording: Wording
-  /// The status as the table shows it; JSON has every row of the report.
+  /// The status as the table shows it; JSON has every row.
   package let status: ClusterStatus
   package let verdict: StatusVerdict
   package var words: Localizer { wording.words }
+  private var facts: Facts { wording.facts }
+  private var isDeployCheck: Bool { verdict.expectation != nil }
 
   /// The maximum number of notes of one kind below the table; JSON has all of them.
   private static let maxNotes = 12
@@ -20,12 +25,9 @@ package struct StatusDocument {
   package var text: String {
     var writer = TextWriter(wording.options)
     if !writer.wraps { writer.width = .max }
-    let tone: SemanticColor = isClear ? .shown : verdict.outcome == .no ? .critical : .warning
-    let head: [RichText] = [
-      .toned((isClear ? "✓ " : "● ") + headline, tone), .toned(header, .faint),
-    ]
     let parts = [
-      (head + caveats).flatMap { writer.wrapped($0) }, memberLines(writer), tableLines(writer),
+      ([markedHeadline, .toned(header, .faint)] + caveats).flatMap { writer.wrapped($0) },
+      memberLines(writer), tableLines(writer),
       notes.flatMap { writer.wrapped($0) },
     ]
     let texts = parts.map { $0.map { $0 + "\n" }.joined() } + [writer.text(commandBlocks)]
@@ -36,8 +38,7 @@ package struct StatusDocument {
     var blocks: [DocumentBlock] = [.heading(words(WordingStatusTable.title), level: 1)]
     blocks += ([headline, header] + caveats).map { .paragraph($0) }
     if let table = memberTable {
-      blocks.append(
-        wording.facts.areMembersWell ? .paragraph(MemberTable(wording).line) : .table(table))
+      blocks.append(facts.areMembersWell ? .paragraph(MemberTable(wording).line) : .table(table))
     }
     blocks += warnings.map { .paragraph($0) } + repairs.map { .command($0) }
     if !status.instances.isEmpty { blocks.append(.table(table)) }
@@ -49,14 +50,19 @@ package struct StatusDocument {
 
   /// Whether the answer is yes, with no doubt and no unknown state.
   package var isClear: Bool {
-    verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
-      && (verdict.expectation != nil
-        || wording.facts.areMembersWell && wording.facts.malfunctions.isEmpty
-          && wording.facts.risks.allSatisfy { $0.severity < .warning })
-      && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
+    guard verdict.outcome == .yes, verdict.doubts.isEmpty, status.unknownCount == 0,
+      status.instances.allSatisfy({ row in row.names { $0 == .unknown }.isEmpty })
+    else { return false }
+    if isDeployCheck { return true }
+    return facts.areMembersWell && facts.malfunctions.isEmpty && !facts.hasSeriousRisk
   }
 
   private var headline: RichText { .strong(wording.localized(verdict.headline)) }
+
+  private var markedHeadline: RichText {
+    if isClear { return .toned("✓ " + headline, .shown) }
+    return .toned("● " + headline, verdict.outcome == .no ? .critical : .warning)
+  }
 
   private var header: RichText {
     [words(WordingStatusTable.title), cluster, asOf].joined(separator: " · ")
@@ -65,10 +71,10 @@ package struct StatusDocument {
   /// The name, size and version of the cluster, as far as they are known.
   package var cluster: RichText {
     var parts: [RichText] = []
-    if let cluster = wording.facts.cluster { parts.append(words(cluster)) }
-    if let name = wording.facts.context { parts.append(words(WordingPod.context(name: name))) }
+    if let cluster = facts.cluster { parts.append(words(cluster)) }
+    if let name = facts.context { parts.append(words(WordingPod.context(name: name))) }
     if !status.nodes.isEmpty {
-      let versions = Set(wording.facts.nodes.compactMap { $0.version?.value }).sorted()
+      let versions = Set(facts.nodes.compactMap { $0.version?.value }).sorted()
       let nodes = words(WordingAnswer.nodes(count: status.nodes.count))
       parts.append([nodes, wording.list(versions)].joined(separator: " "))
     }
@@ -78,54 +84,51 @@ package struct StatusDocument {
   package var asOf: RichText {
     guard let at = status.at, wording.clock.isKnown(at) else { return RichText() }
     let time = RichText(own: String(wording.clock.dateAndTime(at).dropLast(".000".count)))
-    let zone: RichText = wording.clock.zone.map { " (\($0))" } ?? RichText()
-    return words(WordingStatusTable.asOf(time: time + zone))
+    return words(WordingStatusTable.asOf(time: wording.clock.appendingZone(to: time)))
   }
 
   /// Sentences about what the verdict lacks, and about calls that may still arrive.
   package var caveats: [RichText] {
     var caveats = verdict.doubts.map(wording.localized)
-    caveats += wording.facts.inputProblems.prefix(Self.maxNotes).map {
+    caveats += facts.inputProblems.prefix(Self.maxNotes).map {
       wording.asSentence(words.code($0.source) + words.colon + wording.localized($0.message))
     }
     if let until = verdict.callsUntil, wording.clock.isKnown(until) {
-      let isOver = until <= status.at ?? .min
-      let roundedUp = wording.clock.second(until + 999)
-      let message: WordingStatusTable =
-        isOver
-        ? .callsEnded(time: roundedUp)
-        : verdict.isPolled ? .pollsUntil(time: roundedUp) : .callsUntil(time: roundedUp)
-      caveats.append(words(message))
+      caveats.append(words(noteOnCalls(until: until)))
     }
-    if verdict.heldSince != nil, !hasConsumers {
+    if verdict.heldSince != nil, status.instances.allSatisfy(\.consumers.isEmpty) {
       caveats.append(words(WordingStatusTable.noConsumers))
     }
-    return caveats + (verdict.outcome == .yes ? ScopeNotes(wording).skippedErrors() : [])
+    if verdict.outcome == .yes { caveats += ScopeNotes(wording).skippedErrors() }
+    return caveats
+  }
+
+  private func noteOnCalls(until: Int64) -> WordingStatusTable {
+    let roundedUp = wording.clock.second(until + 999)
+    if let now = status.at, until <= now { return .callsEnded(time: roundedUp) }
+    return verdict.isPolled ? .pollsUntil(time: roundedUp) : .callsUntil(time: roundedUp)
   }
 
   // MARK: members
 
   /// A deploy check that passes is about one instance, so it shows the members only if something is wrong with them.
   private var memberTable: Table? {
-    verdict.expectation != nil && wording.facts.areMembersWell ? nil : MemberTable(wording).table
+    isDeployCheck && facts.areMembersWell ? nil : MemberTable(wording).table
   }
 
   private var ongoingProblems: [Facts.NodeProblem] {
-    wording.facts.nodeProblems.filter { !$0.isOver && $0.kind != .logHole }
+    facts.nodeProblems.filter { !$0.isOver && $0.kind != .logHole }
   }
 
   /// The node problems and malfunctions that continue and the risks, each with what to do.
   package var warnings: [RichText] {
-    let problems = ongoingProblems.map { warning(title: $0.title, advice: $0.advice) }
+    let problems = ongoingProblems
     // In logs, the advice for a node that is down has its malfunction already.
-    let malfunctions = wording.facts.malfunctions.filter { one in
-      one.restsOnAnswers
-        || !ongoingProblems.contains { $0.findings.contains(one.id) }
-    }
+    let advised = Set(problems.flatMap(\.findings))
+    let malfunctions = facts.malfunctions.filter { $0.restsOnAnswers || !advised.contains($0.id) }
     return limited(
-      problems
-        + (malfunctions + wording.facts.risks).map { warning(title: $0.title, advice: $0.advice) }
-    )
+      problems.map { warning(title: $0.title, advice: $0.advice) }
+        + (malfunctions + facts.risks).map { warning(title: $0.title, advice: $0.advice) })
   }
 
   /// The title and the first advice of a risk or a node problem.
@@ -137,26 +140,25 @@ package struct StatusDocument {
   private var repairs: [String] { ongoingProblems.compactMap(\.command).map(words.text) }
 
   private func memberLines(_ writer: TextWriter) -> [String] {
-    let table = memberTable.map { table in
-      wording.facts.areMembersWell
-        ? writer.wrapped(MemberTable(wording).line)
-        : TextColumns.table(([table.head] + table.rows).map { $0.map { writer.line($0) } })
+    let members = memberTable.map { table in
+      facts.areMembersWell
+        ? writer.wrapped(MemberTable(wording).line) : TextColumns.table(cells(of: table, writer))
     }
-    return (table ?? []) + warnings.flatMap { writer.wrapped($0) }
+    return (members ?? []) + warnings.flatMap { writer.wrapped($0) }
       + repairs.map { "  " + writer.line("\($0)") }
+  }
+
+  private func cells(of table: Table, _ writer: TextWriter) -> [[String]] {
+    ([table.head] + table.rows).map { row in row.map { writer.line($0) } }
   }
 
   // MARK: the table
 
-  private var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
-  private var hasChanges: Bool { status.instances.contains { $0.lastChange != nil } }
-
   /// The service, the instance, each node and, if any row has them, the consumers and the last change.
-  package func columns(for rows: [ClusterStatus.Row]) -> [(
-    title: RichText, cell: (ClusterStatus.Row) -> RichText
-  )] {
-    var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
-      (words(WordingStatusTable.service), service), (words(WordingStatusTable.instance), instance),
+  package func columns(for rows: [ClusterStatus.Row]) -> [Column] {
+    var columns: [Column] = [
+      (words(WordingStatusTable.service), { wording.subject($0.subject.serviceOnly) }),
+      (words(WordingStatusTable.instance), instance),
     ]
     for node in status.nodes { columns.append((words(node), { state(of: $0, on: node) })) }
     if rows.contains(where: { !$0.consumers.isEmpty }) {
@@ -170,29 +172,24 @@ package struct StatusDocument {
 
   private var table: Table {
     let columns = columns(for: status.instances)
-    return Table(
-      head: columns.map(\.title), rows: status.instances.map { row in columns.map { $0.cell(row) } }
-    )
+    let rows = status.instances.map { row in columns.map { $0.cell(row) } }
+    return Table(head: columns.map(\.title), rows: rows)
   }
 
   /// The table as text; on a narrow terminal the last change moves below its row.
   private func tableLines(_ writer: TextWriter) -> [String] {
     guard !status.instances.isEmpty else { return [] }
     let table = table
-    let cells = ([table.head] + table.rows).map { $0.map { writer.line($0) } }
+    let cells = cells(of: table, writer)
     let wide = TextColumns.table(cells)
-    if !writer.wraps || !hasChanges || wide.allSatisfy({ TextColumns.width($0) <= writer.width }) {
-      return wide
-    }
+    guard writer.wraps, wide.contains(where: { TextColumns.width($0) > writer.width }),
+      status.instances.contains(where: { $0.lastChange != nil })
+    else { return wide }
     let narrow = TextColumns.table(cells.map { $0.dropLast() })
     return zip(narrow, [nil] + table.rows.map(\.last)).flatMap { line, change -> [String] in
       guard let change, !change.isEmpty else { return [line] }
       return [line] + writer.wrapped(.toned(change, .faint), prefix: "  ")
     }
-  }
-
-  private func service(_ row: ClusterStatus.Row) -> RichText {
-    wording.subject(row.subject.serviceOnly)
   }
 
   private func instance(_ row: ClusterStatus.Row) -> RichText {
@@ -205,10 +202,9 @@ package struct StatusDocument {
     // Untrusted text, so that Markdown escapes the asterisk.
     let mark = cell.isInferred ? "*" : ""
     let name = words.text(cell.state)
-    guard cell.state.isListed == true, row.hasDisagreement else {
-      return .toned("\(name)\(mark)", cell.state == .unknown ? .warning : nil)
-    }
-    return .toned("\(name.uppercased())\(mark)", .critical)
+    let isDisputed = cell.state.isListed == true && row.hasDisagreement
+    if isDisputed { return .toned("\(name.uppercased())\(mark)", .critical) }
+    return .toned("\(name)\(mark)", cell.state == .unknown ? .warning : nil)
   }
 
   private func consumers(_ row: ClusterStatus.Row) -> RichText {
@@ -222,17 +218,13 @@ package struct StatusDocument {
 
   private func lastChange(_ row: ClusterStatus.Row) -> RichText {
     guard let change = row.lastChange else { return RichText() }
-    var origin: [RichText] = []
-    if let sender = change.sender {
-      origin.append(words(WordingStatusTable.by(who: sender)))
-    }
+    var origin: [WordingStatusTable] = []
+    if let sender = change.sender { origin.append(.by(who: sender)) }
     if let node = change.node {
-      let place: WordingStatusTable =
-        change.via == .console ? .inConsole(node: node) : .onNode(node: node)
-      origin.append(words(place))
+      origin.append(change.via == .console ? .inConsole(node: node) : .onNode(node: node))
     }
     let what: RichText = "\(wording.clock.second(change.at)) \(words(change.kind))"
-    return [what, origin.joined(separator: " ")].joined(separator: words.comma)
+    return [what, origin.map { words($0) }.joined(separator: " ")].joined(separator: words.comma)
   }
 
   // MARK: below the table
@@ -242,10 +234,9 @@ package struct StatusDocument {
     let all = status.instances.flatMap { row in
       row.cells.compactMap(\.cell.reason?.message).map { (reason: $0, subject: row.subject.short) }
     }
-    let named = all.grouped(by: \.reason).map {
-      (text: wording.localized($0[0].reason), subjects: $0.map(\.subject).distinct)
-    }
-    return named.map { text, subjects in
+    return all.grouped(by: \.reason).map { alike in
+      let text = wording.localized(alike[0].reason)
+      let subjects = alike.map(\.subject).distinct
       guard subjects.count < status.instances.count else { return text }
       return wording.abbreviatedList(subjects.map(wording.subject), 2, separator: words.listComma)
         + words.colon + text
@@ -253,14 +244,10 @@ package struct StatusDocument {
   }
 
   private var notes: [RichText] {
-    let cells = status.instances.flatMap(\.cells).map(\.cell)
-
     var notes = limited(reasons) + limited(status.instances.compactMap(disagreeingConsumers))
-    notes += limited(
-      status.instances.filter { $0.comparison == .changing }.map {
-        words(WordingRegistry.changing(what: wording.subject($0.subject.short)))
-      })
-    if cells.contains(where: \.isInferred) {
+    let changing = status.instances.filter { $0.comparison == .changing }.map(\.subject.short)
+    notes += limited(changing.map { words(WordingRegistry.changing(what: wording.subject($0))) })
+    if status.instances.flatMap(\.cells).contains(where: \.cell.isInferred) {
       notes.append("\("*") " + words(WordingStatusTable.inferred))
     }
     if status.instances.contains(where: { $0.nodes.values.contains { $0.state == .hidden } }) {
@@ -270,46 +257,41 @@ package struct StatusDocument {
     if changes.contains(where: { $0.kind == .offline && $0.sender != nil }) {
       notes.append(words(WordingStatusTable.noAccount))
     }
-    if wording.facts.input == .answers, verdict.expectation == nil,
-      status.instances.contains(where: \.hasDisagreement)
-    {
-      return notes + countNotes + [words(WordingRegistry.addLogs)]
+    notes += countNotes
+    let hasDisagreement = status.instances.contains(where: \.hasDisagreement)
+    if facts.input == .answers, !isDeployCheck, hasDisagreement {
+      return notes + [words(WordingRegistry.addLogs)]
     }
-    let isRaftUnproved = verdict.expectation == nil && wording.facts.leavesRaftUnproved
-    return notes + countNotes + suggestion
-      + (isRaftUnproved ? [words(WordingRegistry.raftUnproved)] : [])
+    if facts.registry == nil, facts.shutdown == nil, facts.input.hasRecords, needsAnswers {
+      let source = facts.api.source(addresses: facts.nodes.flatMap(\.addresses))
+      notes.append(words(WordingRegistry.suggestion(source: words.code(source))))
+    }
+    if !isDeployCheck, facts.leavesRaftUnproved {
+      notes.append(words(WordingRegistry.raftUnproved))
+    }
+    return notes
   }
 
-  /// The advice to ask the nodes, if the logs leave a state or an address unknown.
-  private var suggestion: [RichText] {
-    let isOpen =
-      status.unknownCount > 0 || !commands.isEmpty
-      || verdict.outcome == .unknown && status.instances.isEmpty
-    guard isOpen, wording.facts.registry == nil, wording.facts.shutdown == nil,
-      wording.facts.input.hasRecords
-    else { return [] }
-    let addresses = wording.facts.nodes.flatMap(\.addresses)
-    let source = wording.facts.api.source(addresses: addresses)
-    return [words(WordingRegistry.suggestion(source: words.code(source)))]
+  /// True if the logs leave a state or an address unknown, so that the user should ask the nodes.
+  private var needsAnswers: Bool {
+    if verdict.outcome == .unknown, status.instances.isEmpty { return true }
+    return status.unknownCount > 0 || !commands(for: status.instances).isEmpty
   }
 
   /// Sentences that count the instances without a row.
   package var countNotes: [RichText] {
+    let online = status.otherCount
+    let lacking = status.lackingCount
+    let unknown = status.unknownCount
     var notes: [RichText] = []
-    if status.otherCount > 0 {
-      let message: WordingStatusTable =
-        status.instances.isEmpty
-        ? .allOnline(count: status.otherCount) : .othersOnline(count: status.otherCount)
-      notes.append(words(message))
+    // A count is about all instances only if no row or note comes before it.
+    func count(all: WordingStatusTable, others: WordingStatusTable) {
+      notes.append(words(status.instances.isEmpty && notes.isEmpty ? all : others))
     }
-    if status.lackingCount > 0 {
-      notes.append(words(WordingMembers.lacking(count: status.lackingCount)))
-    }
-    if status.unknownCount > 0 {
-      let message: WordingStatusTable =
-        status.instances.isEmpty && notes.isEmpty
-        ? .allUnknown(count: status.unknownCount) : .othersUnknown(count: status.unknownCount)
-      notes.append(words(message))
+    if online > 0 { count(all: .allOnline(count: online), others: .othersOnline(count: online)) }
+    if lacking > 0 { notes.append(words(WordingMembers.lacking(count: lacking))) }
+    if unknown > 0 {
+      count(all: .allUnknown(count: unknown), others: .othersUnknown(count: unknown))
     }
     return notes
   }
@@ -335,23 +317,21 @@ package struct StatusDocument {
   }
 
   /// The cells under their redacted names, sorted by those.
-  package func byShownName(_ cells: [InputText: ClusterStatus.Cell]) -> [(
-    String, ClusterStatus.Cell
-  )] {
-    cells.map { (words.text($0.key), $0.value) }.sorted { $0.0 < $1.0 }
+  package func byShownName(_ all: [InputText: Cell]) -> [(String, Cell)] {
+    all.map { (words.text($0.key), $0.value) }.sorted { $0.0 < $1.0 }
   }
 
   /// The requests whose answers would settle the unknown cells.
   package func commands(for rows: [ClusterStatus.Row]) -> [InputText] {
-    wording.facts.registry != nil
-      ? [] : rows.flatMap(wording.facts.listRequests).map(\.command).distinct
+    guard facts.registry == nil else { return [] }
+    return rows.flatMap(facts.listRequests).map(\.command).distinct
   }
 
-  private var commands: [InputText] { commands(for: status.instances) }
-
   private var commandBlocks: [DocumentBlock] {
-    let commands = commands.prefix(Self.maxNotes).map(words.text).joined(separator: "\n")
-    return commands.isEmpty
-      ? [] : [.paragraph(words(WordingStatusTable.askNodes)), .command(commands)]
+    let lines = commands(for: status.instances).prefix(Self.maxNotes).map(words.text)
+    guard !lines.isEmpty else { return [] }
+    return [
+      .paragraph(words(WordingStatusTable.askNodes)), .command(lines.joined(separator: "\n")),
+    ]
   }
 }

@@ -21,7 +21,7 @@ package struct StatusVerdict: Sendable {
   /// The time until which load balancers may still call an instance that nobody lists.
   package private(set) var callsUntil: Int64?
 
-  /// Checks `report.status`, which `query` selected, and words the result.
+  /// Checks `facts.status`, which `query` selected, and words the result.
   package init(_ facts: Facts, _ query: StatusQuery, expecting expectation: StatusExpectation?) {
     self.query = query
     self.expectation = expectation
@@ -38,20 +38,18 @@ package struct StatusVerdict: Sendable {
     } else {
       let check = AgreementCheck(facts, query)
       outcome = check.outcome
-      headline = Self.headline(of: check.conclusion, in: facts)
+      headline = Self.headline(of: check, in: facts)
       hasDisagreement = check.hasDisagreement
       doubts = Self.gaps(in: facts)
       doubts += check.lags.prefix(Self.maxNames).map(\.text)
       doubts += check.wrongListings.prefix(Self.maxNames).map { Self.sentence(on: $0).message }
     }
-    doubts += facts.registry?.notes.map(\.message) ?? []
+    if let registry = facts.registry { doubts += registry.notes.map(\.message) }
   }
 
-  private static func headline(of conclusion: AgreementCheck.Conclusion, in facts: Facts)
-    -> Message
-  {
+  private static func headline(of check: AgreementCheck, in facts: Facts) -> Message {
     func text(_ wording: WordingStatusVerdict) -> Message { wording.message }
-    return switch conclusion {
+    return switch check.conclusion {
     case .nodesDisagree(let count): text(.nodesDisagree(count: count))
     case .consumersDisagree(let count): text(.consumersDisagree(count: count))
     case .listedWrongly(let count): WordingHarm.listedWrongly(count: count).message
@@ -76,8 +74,8 @@ package struct StatusVerdict: Sendable {
     if let members = facts.status?.membersWithoutLogs, !members.isEmpty {
       gaps.append(.missingMembers(names: list(members)))
     }
-    if let time = facts.shutdown {
-      gaps.append(.shutDown(time: NodeTimeFormatter(facts).second(time)))
+    if let end = facts.shutdown {
+      gaps.append(.shutDown(time: NodeTimeFormatter(facts).second(end)))
     }
     return gaps.map(\.message)
   }
