@@ -7,130 +7,121 @@ import Primitives
 ///     [PUSH-SUCC] 13ms, all deley time 541ms
 ///                           ^ gave up at byte 22
 package struct ExplanationText {
-  let words: Localizer
-  let writer: TextWriter
+  private let record: Explanation
+  private let words: Localizer
+  private let writer: TextWriter
   private var clean: Redactor { words.redactor }
 
   /// The maximum displayed width of the record's first line.
   private static let width = 160
   /// The number of characters shown before and after the mismatch marker.
-  private static let (contextBefore, contextAfter) = (56, 40)
+  private static let context = (before: 56, after: 40)
 
   /// Renders one explanation, followed by an empty line.
   /// - Complexity: O(size of the record)
-  package static func render(
-    _ explanation: Explanation, _ options: RenderOptions = RenderOptions()
-  ) -> String {
-    let renderer = ExplanationText(
-      words: Localizer(Redactor(explanation, options)),
-      writer: TextWriter(options))
-    var lines = renderer.locationLines(explanation)
+  package static func render(_ record: Explanation, _ options: RenderOptions = .init()) -> String {
+    let words = Localizer(Redactor(record, options))
+    let writer = TextWriter(options)
+    let lines = Self(record: record, words: words, writer: writer).lines
+    return lines.map { writer.line($0) + "\n" }.joined() + "\n"
+  }
+
+  private var lines: [RichText] {
+    var lines = locationLines()
     // Show the meaning first.
-    if let first = explanation.interpretations.first { lines += renderer.meaning(first) }
-    if let error = explanation.unknownError { lines += renderer.errorLines([error]) }
-    lines += renderer.head(explanation)
-    if explanation.interpretations.isEmpty { lines += renderer.unknown(explanation) }
-    for (number, reading) in explanation.interpretations.enumerated() {
-      if number > 0 {
-        lines.append("  \(renderer.words(WordingExplanation.also))")
-        lines += renderer.meaning(reading)
-      }
-      lines += renderer.reading(reading, explanation)
+    if let first = record.interpretations.first { lines += meaning(first) }
+    if let error = record.unknownError { lines += errorLines([error]) }
+    lines += head()
+    guard let first = record.interpretations.first else { return lines + nearestPatterns() }
+    lines += details(first)
+    for other in record.interpretations.dropFirst() {
+      lines.append("  \(words(WordingExplanation.also))")
+      lines += meaning(other) + details(other)
     }
-    return lines.map { renderer.writer.line($0) + "\n" }.joined() + "\n"
+    return lines
   }
 
   /// Formats one line of output as a label followed by text; wrapped lines do not repeat the label.
-  func row(_ label: WordingExplanation, _ text: RichText) -> RichText {
+  private func row(_ label: WordingExplanation, _ text: RichText) -> RichText {
     let lines = writer.wrapped(text, prefix: "  " + TextColumns.padded(words(label).plainText, 10))
     return RichText(own: lines.joined(separator: "\n"))
   }
 
+  private func row(_ label: WordingExplanation, saying text: WordingExplanation) -> RichText {
+    row(label, words(text))
+  }
+
   // MARK: the record
 
-  func locationLines(_ made: Explanation) -> [RichText] {
+  private func locationLines() -> [RichText] {
     var lines: [RichText] = []
-    if let file = made.file { lines.append(.toned("\(words(file)):\(made.line)", .faint)) }
-    let first = clean(made.text).prefix { !$0.isNewline }
-    lines.append(.strong("\(String(first).clippedInside(to: ExplanationText.width))"))
-    if made.lineCount > 1 {
-      let count = words(WordingExplanation.lines(count: made.lineCount))
-      lines.append(.toned("  \(count)", .faint))
-    }
-    return lines
+    if let file = record.file { lines.append(.toned("\(words(file)):\(record.line)", .faint)) }
+    let first = clean(record.text).prefix { !$0.isNewline }
+    lines.append(.strong("\(String(first).clippedInside(to: Self.width))"))
+    guard record.lineCount > 1 else { return lines }
+    return lines + [.toned("  \(words(WordingExplanation.lines(count: record.lineCount)))", .faint)]
   }
 
-  func head(_ made: Explanation) -> [RichText] {
-    var lines: [RichText] = []
-    for (label, text) in [
-      (WordingExplanation.front, made.removedPrefix), (.behind, made.removedSuffix),
-    ]
-    where text.contains(where: { $0 > 0x20 }) {
-      lines.append(row(label, "\(clean(text).clipped(to: 60))"))
-    }
-    if made.isRepaired { lines.append(row(.mended, words(WordingExplanation.putBack))) }
-    let layout = made.isRequest ? words(WordingExplanation.request) : words(made.layout)
+  private func head() -> [RichText] {
+    let ends = [(WordingExplanation.front, record.removedPrefix), (.behind, record.removedSuffix)]
+    var lines = ends.filter { _, text in text.contains { $0 > 0x20 } }
+      .map { label, text in row(label, "\(clean(text).clipped(to: 60))") }
+    if record.isRepaired { lines.append(row(.mended, saying: .putBack)) }
+    let layout = record.isRequest ? words(WordingExplanation.request) : words(record.layout)
     lines.append(row(.layout, layout))
-    if made.timestamp != Record.noTimestamp { lines.append(row(.at, timestamp(made))) }
-    if made.level != .none { lines.append(row(.level, "\("\(made.level)".uppercased())")) }
+    if record.timestamp != Record.noTimestamp { lines.append(row(.at, timestamp())) }
+    if record.level != .none { lines.append(row(.level, "\("\(record.level)".uppercased())")) }
     return lines
   }
 
-  private func timestamp(_ made: Explanation) -> RichText {
-    let zone =
-      made.zoneMinutes == Record.noZone
-      ? "" : " " + RFC3339.offset(minutes: Int(made.zoneMinutes))
-    return RichText(own: TimeFormatter.dateAndTime(made.timestamp) + zone)
+  private func timestamp() -> RichText {
+    var text = TimeFormatter.dateAndTime(record.timestamp)
+    if record.zoneMinutes != Record.noZone {
+      text += " " + RFC3339.offset(minutes: Int(record.zoneMinutes))
+    }
+    return RichText(own: text)
   }
 
   // MARK: matched records
 
   /// The output lines that give the record's meaning and, for an error, its cause and remedy.
-  func meaning(_ reading: Explanation.Interpretation) -> [RichText] {
-    let pattern = reading.pattern
-    return [row(.says, words(pattern.says))]
-      + errorLines([reading.fault, reading.reason].compactMap { $0 })
+  private func meaning(_ reading: Explanation.Interpretation) -> [RichText] {
+    [row(.says, words(reading.pattern.says))]
+      + errorLines([reading.fault, reading.reason].compactMap(\.self))
   }
 
   /// The titles, causes and remedy of an error and its reason.
   private func errorLines(_ all: [Explanation.MatchedError]) -> [RichText] {
-    var lines: [RichText] = []
-    for match in all { lines.append(row(.fault, words(match.message(match.fault.title, clean)))) }
-    for match in all { lines.append(row(.cause, words(match.message(match.fault.cause, clean)))) }
+    var lines = all.map { row(.fault, words($0.message($0.fault.title, clean))) }
+    lines += all.map { row(.cause, words($0.message($0.fault.cause, clean))) }
     // The remedy for a specific reason replaces the general one.
-    let known = all.last { $0.fault.severity > .info } ?? all.last
-    if let known {
+    if let known = all.last(where: { $0.fault.severity > .info }) ?? all.last {
       lines.append(row(.remedy, words(known.message(known.fault.remedy, clean, isAdvice: true))))
     }
     for match in all where !match.fault.fixed.isEmpty {
-      lines.append(
-        row(.remedy, words(WordingExplanation.fixed(version: match.fault.fixed))))
+      lines.append(row(.remedy, saying: .fixed(version: match.fault.fixed)))
     }
     return lines
   }
 
-  func reading(_ reading: Explanation.Interpretation, _ made: Explanation) -> [RichText] {
+  private func details(_ reading: Explanation.Interpretation) -> [RichText] {
     let pattern = reading.pattern
     var lines = [
       row(.log, list(reading.logs.map(\.name))),
       row(.pattern, "\(words(pattern.id))  (\(words(pattern.file)):\(pattern.fileLine))"),
       row(.source, words("\(pattern.sourceClass), \(pattern.versions)")),
     ]
-    for field in reading.fields {
-      lines.append(row(.field, "\(words(field.name)) = \(clean.value(field))"))
-    }
+    lines += reading.fields.map { row(.field, "\(words($0.name)) = \(clean.value($0))") }
     if let does = reading.does { lines.append(row(.does, "\(words.language.pick(does))")) }
     if reading.isTruncated {
-      let what = reading.isFrontMissing ? WordingExplanation.frontMissing : .cutOff
-      return lines + [row(.event, words(what))]
+      return lines + [row(.event, saying: reading.isFrontMissing ? .frontMissing : .cutOff)]
     }
-    guard let meaning = reading.meaning else {
-      return lines + [row(.event, words(WordingExplanation.noEvent))]
+    guard let meaning = reading.meaning else { return lines + [row(.event, saying: .noEvent)] }
+    lines += reading.events.map { row(.event, "\(describe($0))") }
+    if reading.events.isEmpty {
+      lines.append(row(.event, saying: record.isRequest ? .onlyAsked : .noEvent))
     }
-    let none = made.isRequest ? WordingExplanation.onlyAsked : .noEvent
-    for event in reading.events { lines.append(row(.event, "\(describe(event))")) }
-    if reading.events.isEmpty { lines.append(row(.event, words(none))) }
-    if reading.isRoutine { lines.append(row(.event, words(WordingExplanation.routine))) }
+    if reading.isRoutine { lines.append(row(.event, saying: .routine)) }
     lines.append(row(.proves, "\(words.language.pick(meaning.proves))"))
     lines.append(row(.doesNot, "\(words.language.pick(meaning.doesNot))"))
     if !meaning.rules.isEmpty { lines.append(row(.rules, list(meaning.rules.map(\.rawValue)))) }
@@ -161,43 +152,38 @@ package struct ExplanationText {
 
   // MARK: unmatched records
 
-  func unknown(_ made: Explanation) -> [RichText] {
+  private func nearestPatterns() -> [RichText] {
     let tried =
-      made.logs.isEmpty ? words(WordingExplanation.everyLog) : list(made.logs.map(\.name))
-    var lines = [row(.log, tried), row(.pattern, words(WordingExplanation.none))]
-    for near in made.nearest {
+      record.logs.isEmpty ? words(WordingExplanation.everyLog) : list(record.logs.map(\.name))
+    var lines = [row(.log, tried), row(.pattern, saying: .none)]
+    for near in record.nearest {
       lines.append(row(.nearest, "\(words(near.pattern.id)): \(words(near.pattern.says))"))
-      lines += mark(near.byte, in: made)
+      lines += mark(near.byte)
     }
     return lines
   }
 
   /// The message with a caret under the byte at which a pattern stopped matching.
-  private func mark(_ byte: Int, in made: Explanation) -> [RichText] {
-    let message = made.text[Int(made.message.start)..<Int(made.message.end)]
+  private func mark(_ byte: Int) -> [RichText] {
+    let message = record.text[Int(record.message.start)..<Int(record.message.end)]
     let cut = min(byte, message.count)
     // Redacted as a whole: the cut must not split a secret's name from its value.
     let whole = clean(message)
     let front = clean(message.prefix(cut))
     let common = zip(whole.unicodeScalars, front.unicodeScalars).prefix { $0 == $1 }.count
     let scalars = Array(whole.unicodeScalars)
-    let from = max(0, common - ExplanationText.contextBefore)
-    let to = min(scalars.count, common + ExplanationText.contextAfter)
-    let head = (from > 0 ? "…" : "") + text(scalars[from..<common])
-    let tail = text(scalars[common..<to]) + (to < scalars.count ? "…" : "")
-    let said =
-      cut == message.count
-      ? words(WordingExplanation.cutOff)
-      : words(WordingExplanation.gaveUp(byte: byte))
+    let from = max(0, common - Self.context.before)
+    let to = min(scalars.count, common + Self.context.after)
+    var head = String(String.UnicodeScalarView(scalars[from..<common]))
+    var tail = String(String.UnicodeScalarView(scalars[common..<to]))
+    if from > 0 { head = "…" + head }
+    if to < scalars.count { tail += "…" }
+    let note = words(cut == message.count ? WordingExplanation.cutOff : .gaveUp(byte: byte))
     // Measure the width after escaping.
     let indent = TextColumns.padded("", 12 + TextColumns.width(Escaping.terminal(head)))
     return [
       "            \(head + tail)",
-      "\(RichText(own: indent))\(RichText.toned("^", .warning)) \(said)",
+      "\(RichText(own: indent))\(RichText.toned("^", .warning)) \(note)",
     ]
-  }
-
-  private func text(_ scalars: ArraySlice<Unicode.Scalar>) -> String {
-    String(String.UnicodeScalarView(scalars))
   }
 }
