@@ -18,10 +18,12 @@ package struct StatusScreen {
     package var hasEnded = false
     package var position = Position()
 
+    private static let maxAgeMs = OwnDuration.minutes(1)
+
     package init(now: Int64) { self.now = now }
 
     /// Whether a line of this time is too old to stand for the present.
-    func isOutdated(_ time: Int64) -> Bool { now - time > OwnDuration.minutes(1) }
+    func isOutdated(_ time: Int64) -> Bool { now - time > Self.maxAgeMs }
   }
 
   package enum Connection: Sendable, Equatable {

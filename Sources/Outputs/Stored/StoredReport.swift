@@ -43,7 +43,8 @@ package struct StoredReport {
     func steps(in language: Language) -> [String] {
       value?.list(language.rawValue).compactMap(\.string) ?? []
     }
-    return (0..<max(steps(in: .en).count, steps(in: .zh).count)).map { index in
+    let count = Language.allCases.map { steps(in: $0).count }.reduce(0, max)
+    return (0..<count).map { index in
       Bilingual { steps(in: $0).dropFirst(index).first ?? "" }.message
     }
   }
