@@ -87,7 +87,6 @@ extension Facts {
 }
 
 extension Facts.Operation {
-  
 
   /// True for a successful update to weight 0, which operators use instead of an offline.
   package var setsZeroWeight: Bool { kind == .update && weight?.to == 0 && !isRejected }

@@ -85,7 +85,7 @@ extension Facts.Operation {
     return (best.kind, best.subject, best.verdict)
   }
 
-    /// True if the node answered with an HTTP error; the operation may still have taken effect.
+  /// True if the node answered with an HTTP error; the operation may still have taken effect.
   package var isRejected: Bool { hasStatus(atLeast: 400) }
   var hasServerErrorStatus: Bool { hasStatus(atLeast: 500) }
 

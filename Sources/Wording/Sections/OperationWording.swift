@@ -178,6 +178,6 @@ struct OperationWording: SectionBuilder {
 extension Facts.Operation {
   /// Where the request was received or, if no log shows that, executed.
   var firstSeen: Facts.NodeInterval? { requestedAt ?? executedAt }
-  
+
   fileprivate var firstNodeName: InputText { firstSeen?.node ?? "?" }
 }
