@@ -91,7 +91,7 @@ bench: build
 score: build
 	@python3 -m Tests.accuracy.scoring --tool $(tool) $(SUITES)
 
-score-fast: SUITES ?= captures genuine production soak calls short-answer field episodes harm harm-hidden harm-healthy
+score-fast: SUITES ?= captures genuine production soak calls short-answer field episodes harm harm-hidden harm-healthy questions questions-healthy
 score-fast: quick
 	@python3 -m Tests.accuracy.scoring --tool $(quick) $(SUITES)
 

@@ -116,9 +116,10 @@ let package = Package(
     module("JSON", ["Primitives", "CJansson"]),
     // What decides cannot import a sentence, and what words cannot import the analysis (Sources/Diagnosis/Vocabulary.swift).
     module("Diagnosis", ["Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON"]),
-    module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis"]),
+    module("Questions", ["Primitives", "Analysis", "Detectors", "Diagnosis"]),
+    module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis", "Questions"]),
     module("Documents", ["Primitives"]),
-    module("Wording", ["Primitives", "Diagnosis", "Live", "Documents"]),
+    module("Wording", ["Primitives", "Diagnosis", "Questions", "Live", "Documents"]),
     module("Outputs", ["Primitives", "Input", "Explaining", "JSON", "Wording"]),
     module("Export", ["Primitives", "Analysis", "Outputs", "CSQLite"]),
     module("Alerts", ["Primitives", "Input", "Outputs"]),

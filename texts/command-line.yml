@@ -42,6 +42,44 @@ commands:
         退出状态：节点或消费者不一致时为 1，部分输入无法读取或没有匹配的实例时为 2，否则为 0。指定 --expect 时：实例处处都是该状态为 0，尚未达到为 1，无法判断为 2。
 
         {source}
+  sync:
+    operands: 'SOURCE… [WHAT]'
+    least: 1
+    formats: [txt, md, csv, json]
+    examples: ['sync incident/', 'sync incident/ orders --over 1s', 'sync incident/ -o delays.csv']
+    says: {en: 'show which changes reached which node late, worst first', zh: '列出哪些变更延迟到达了哪个节点，最严重的在前'}
+    details:
+      en: |-
+        Measures how long each registration, offline, online and removal took to reach each node. Changes that never arrived come first. WHAT is a service, an IP, an ip:port or a node. Text and Markdown have the worst rows unless you add --all; CSV and JSON have all.
+
+        Exit status: 1 if a change was late or never arrived, 2 if logs are missing or unreadable or nothing could be measured, else 0.
+
+        {source}
+      zh: |-
+        测量每次注册、下线、上线和注销到达各节点的耗时，始终未到达的变更排在最前。WHAT 是服务、IP、ip:port 或节点。文本和 Markdown 只列出最严重的几行，加上 --all 则全部列出；CSV 和 JSON 总是包含全部。
+
+        退出状态：有变更延迟或始终未到达时为 1，日志缺失、无法读取或没有可测量的变更时为 2，否则为 0。
+
+        {source}
+  heartbeats:
+    operands: 'SOURCE… [WHAT]'
+    least: 1
+    formats: [txt, md, csv, json]
+    examples: ['heartbeats incident/', 'heartbeats incident/ 10.0.4.1:8080 --since 1h']
+    says: {en: 'show the heartbeats that followed an offline or removal, and their effect', zh: '列出下线或注销之后的心跳及其影响'}
+    details:
+      en: |-
+        Lists each offline or removal after which the client went on. Heartbeats count until the instance is put online or registers again; they are in the access logs. A gRPC client sends none, so its row says how long its connection stayed open. WHAT is a service, an IP, an ip:port or the node that got the request. Text and Markdown have the first rows unless you add --all; CSV and JSON have all.
+
+        Exit status: 1 if an instance came back, 2 if logs are missing or unreadable, else 0.
+
+        {source}
+      zh: |-
+        列出之后客户端仍在运行的每次下线或注销。心跳记录在访问日志中，统计到实例重新上线或重新注册为止。gRPC 客户端不发送心跳，因此显示其连接保持了多久。WHAT 是服务、IP、ip:port 或收到请求的节点。文本和 Markdown 只列出前几行，加上 --all 则全部列出；CSV 和 JSON 总是包含全部。
+
+        退出状态：有实例重新出现时为 1，日志缺失或无法读取时为 2，否则为 0。
+
+        {source}
   follow:
     operands: 'SOURCE…'
     least: 1
@@ -161,8 +199,8 @@ commands:
     examples: ['mcp /incident']
     says: {en: 'answer an AI assistant about the logs in these directories', zh: '供 AI 助手查询这些目录中的日志'}
     details:
-      en: 'Runs a server of the Model Context Protocol on stdin and stdout, with the tools analyze, trace, status and explain. It opens no port and changes nothing. It reads only these directories, and follows no links in them. A DIR can also be a nacos:// address, which analyze and status may then ask.'
-      zh: '在标准输入输出上运行 Model Context Protocol 服务，提供 analyze、trace、status 和 explain 四个工具。不监听端口，不做任何修改；只读取这些目录，且不跟随其中的链接。DIR 也可以是 nacos:// 地址，analyze 和 status 便可向它询问。'
+      en: 'Runs a server of the Model Context Protocol on stdin and stdout, with the tools analyze, trace, status, sync, heartbeats and explain. It opens no port and changes nothing. It reads only these directories, and follows no links in them. A DIR can also be a nacos:// address, which analyze and status may then ask.'
+      zh: '在标准输入输出上运行 Model Context Protocol 服务，提供 analyze、trace、status、sync、heartbeats 和 explain 六个工具。不监听端口，不做任何修改；只读取这些目录，且不跟随其中的链接。DIR 也可以是 nacos:// 地址，analyze 和 status 便可向它询问。'
   patterns list:
     least: 0
     most: 0
@@ -173,7 +211,7 @@ commands:
     least: 1
     most: 1
     examples: ['patterns show access.v1.raft-ops']
-    says: {en: 'show one pattern: its expression, meaning, source in Nacos, and samples', zh: '显示一个模式：表达式、含义、在 Nacos 中的出处和样例'}
+    says: {en: 'show one pattern: its expression, meaning, source and samples', zh: '显示一个模式：表达式、含义、在 Nacos 中的出处和样例'}
   patterns check:
     operands: '[FILE…]'
     least: 0
@@ -204,16 +242,16 @@ options:
       short: o
       takes: {text: 'FILE'}
       repeats: true
-      commands: [analyze, status, follow, trace, events, collect, verify, diff, fleet]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect, verify, diff, fleet]
       says: {en: 'write to FILE instead of stdout; its extension selects the format', zh: '写入该文件而不是标准输出；格式由扩展名决定'}
     force:
-      commands: [analyze, status, follow, trace, events, collect, verify, diff, fleet]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect, verify, diff, fleet]
       says:
         en: 'let -o overwrite any file except a log (default: only an earlier result of the same kind)'
         zh: '允许 -o 覆盖日志以外的任何文件（默认只覆盖此前写出的同类结果）'
     format:
       takes: {choice: [jsonl, csv, sqlite]}
-      commands: [analyze, status, follow, events, explain, verify, diff, fleet]
+      commands: [analyze, status, sync, heartbeats, follow, events, explain, verify, diff, fleet]
       says: {en: 'the format of stdout, and of files without a known extension', zh: '标准输出的格式，也用于扩展名不表明格式的文件'}
     appendix:
       commands: [analyze, follow]
@@ -245,57 +283,57 @@ options:
       says: {en: 'the state of --expect must have held this long', zh: '--expect 的状态必须已持续这么久'}
     mask:
       takes: {choice: [addresses]}
-      commands: [analyze, status, follow, trace, events, explain]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, explain]
       says: {en: 'replace each address with a pseudonym, the same one everywhere', zh: '用代号代替地址，同一地址的代号处处相同'}
     redact:
       negatable: true
-      commands: [analyze, status, follow, trace, events, collect, explain]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect, explain]
       says:
         en: 'show tokens, passwords and secrets in cited lines; collect keeps them unless you add --redact'
         zh: '引用日志时保留其中的令牌、密码和密钥；collect 默认保留，加上 --redact 才去除'
   input:
     cluster:
       takes: {text: 'FILE'}
-      commands: [analyze, status, follow, collect]
+      commands: [analyze, status, sync, heartbeats, follow, collect]
       says:
         en: 'read the name and the nodes of the cluster from a YAML file, instead of SOURCE'
         zh: '用 YAML 文件代替 SOURCE，写明集群名称和节点'
     context:
       takes: {text: 'NAME'}
-      commands: [analyze, status, follow, trace, events, collect]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect]
       says: {en: 'the context of kubectl (default: the current one)', zh: 'kubectl 的上下文（默认为当前上下文）'}
     container:
       takes: {text: 'NAME'}
-      commands: [analyze, status, follow, trace, events, collect]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect]
       says: {en: 'the container with the logs (default: nacos, then the others)', zh: '日志所在的容器（默认先试 nacos，再试其他容器）'}
     zone:
       takes: {text: '[NODE=]ZONE'}
       repeats: true
-      commands: [analyze, status, follow, trace, events]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events]
       says:
         en: 'the time zone of the logs of one node, or of all: Asia/Shanghai, UTC, +08:00'
         zh: '某个节点或所有节点的日志所用的时区：Asia/Shanghai、UTC、+08:00'
     namespace:
       takes: {text: 'ID'}
       repeats: true
-      commands: [analyze, status, follow, collect]
+      commands: [analyze, status, sync, heartbeats, follow, collect]
       says:
         en: 'with nacos://, also ask for this namespace, which was never created in the console'
         zh: '使用 nacos:// 时，另外查询这个未在控制台创建的命名空间'
     only-namespace:
       takes: {text: 'ID'}
       repeats: true
-      commands: [analyze, status, follow, collect]
+      commands: [analyze, status, sync, heartbeats, follow, collect]
       says: {en: 'with nacos://, ask only for this namespace', zh: '使用 nacos:// 时，只查询这个命名空间'}
     member:
       takes: {text: 'HOST:PORT'}
       repeats: true
-      commands: [analyze, status, follow, collect]
+      commands: [analyze, status, sync, heartbeats, follow, collect]
       says: {en: 'with nacos://, ask this member even if the cluster does not name it', zh: '使用 nacos:// 时，即使集群没有给出该成员也询问它'}
     exclude-member:
       takes: {text: 'HOST:PORT'}
       repeats: true
-      commands: [analyze, status, follow, collect]
+      commands: [analyze, status, sync, heartbeats, follow, collect]
       says: {en: 'with nacos://, do not ask this member, which is retired', zh: '使用 nacos:// 时，不询问这个已退役的成员'}
     root:
       takes: {text: 'DIR'}
@@ -304,10 +342,10 @@ options:
   filters:
     about:
       takes: {text: 'WHAT'}
-      commands: [analyze, status, events]
+      commands: [analyze, status, sync, heartbeats, events]
       says:
-        en: 'only one service, IP, ip:port, application or client id; for analyze also a node, for events also a minute'
-        zh: '只看某个服务、IP、ip:port、应用或客户端 id；analyze 也可写节点，events 也可写某一分钟'
+        en: 'only one service, IP, ip:port, application or client id; for analyze, sync and heartbeats also a node, for events also a minute'
+        zh: '只看某个服务、IP、ip:port、应用或客户端 id；analyze、sync 和 heartbeats 也可写节点，events 也可写某一分钟'
     service:
       takes: {text: 'NAME'}
       commands: [analyze, status]
@@ -317,17 +355,23 @@ options:
       commands: [analyze]
       says: {en: 'only the incident with this number', zh: '只看该序号的故障'}
     all:
-      commands: [analyze, status]
-      says: {en: 'all tasks and incidents, without evidence; for status, all instances', zh: '列出全部事项和故障，不含证据；status 则列出全部实例'}
+      commands: [analyze, status, sync, heartbeats]
+      says: {en: 'all tasks and incidents, without evidence; for status, sync and heartbeats, all rows', zh: '列出全部事项和故障，不含证据；status、sync 和 heartbeats 则列出所有行'}
+    over:
+      takes: {duration: 'DURATION'}
+      commands: [sync, follow]
+      says:
+        en: 'list each change that takes longer to reach a node: 1s, 500ms (default of sync: what is normal for the version)'
+        zh: '列出到达某个节点的耗时超过该时长的变更：1s、500ms（sync 默认为该版本的正常时长）'
     since:
       takes: {time: 'TIME'}
-      commands: [analyze, status, follow, trace, events, collect]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect]
       says:
         en: 'start at TIME: ''2026-05-20 21:24'' or 21:24 (in the time of the logs), 2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday'
         zh: '从此时间开始：''2026-05-20 21:24'' 或 21:24（与日志中的写法相同）、2026-05-20T21:24:00+08:00、15m（日志结束前 15 分钟）、today、yesterday'
     until:
       takes: {time: 'TIME'}
-      commands: [analyze, status, follow, trace, events]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events]
       says: {en: 'stop at TIME', zh: '到此时间为止'}
     node:
       takes: {text: 'NODE'}
@@ -338,7 +382,7 @@ options:
       takes: {text: 'RULE'}
       repeats: true
       commands: [analyze, follow]
-      says: {en: 'run only this rule', zh: '只运行这条规则'}
+      says: {en: 'show only the findings of this rule, of any severity', zh: '只显示这条规则的发现，不论严重程度'}
     skip:
       takes: {text: 'RULE'}
       repeats: true
@@ -392,7 +436,7 @@ options:
   messages:
     progress:
       takes: {choice: [auto, always, never]}
-      commands: [analyze, status, follow, trace, events, collect]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, collect]
       says: {en: 'show progress on stderr (default: auto, on a terminal)', zh: '在标准错误输出上显示进度（默认 auto：仅在终端上）'}
     color:
       takes: {choice: [auto, always, never]}
@@ -422,30 +466,30 @@ options:
   advanced:
     layout:
       takes: {text: 'FILE'}
-      commands: [analyze, status, follow, trace, events, explain, verify]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, explain, verify]
       says:
         en: 'custom log formats, if they are not detected: a YAML file with logback or Tomcat patterns'
         zh: '自定义日志格式，仅在无法自动识别时需要：YAML 文件，列出 logback 或 Tomcat 的格式串'
     patterns:
       takes: {text: 'DIR'}
       repeats: true
-      commands: [analyze, status, follow, trace, events, explain, patterns]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events, explain, patterns]
       says:
         en: 'load the pattern files in DIR; a pattern with ''override: true'' replaces an earlier one'
         zh: '加载该目录中的模式文件；写有 ''override: true'' 的模式会替换先加载的同名模式'
     limit:
       takes: {pair: 'RULE.KEY=VALUE'}
       repeats: true
-      commands: [analyze, status, follow]
+      commands: [analyze, status, sync, heartbeats, follow]
       says: {en: 'change a limit of a rule; ''rules show RULE'' lists them', zh: '修改规则的阈值；可用 ''rules show RULE'' 查看'}
     clock:
       takes: {pair: 'NODE=OFFSET'}
       repeats: true
-      commands: [analyze, status, follow, trace, events]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events]
       says: {en: 'how far the clock of a node is ahead: node2=+1.5s, node3=-200ms', zh: '该节点的时钟快了多少：node2=+1.5s、node3=-200ms'}
     wait:
       takes: {duration: 'SECONDS'}
-      commands: [analyze, status, follow, trace, events]
+      commands: [analyze, status, sync, heartbeats, follow, trace, events]
       says: {en: 'wait for late log lines (default: 12 s for access logs, 3 s for others)', zh: '等待迟到日志行的时长（默认访问日志 12 秒，其他日志 3 秒）'}
     log:
       takes: {text: 'LOG'}
@@ -463,7 +507,7 @@ options:
       says: {en: 'also export heartbeats, list reads and routine requests between nodes', zh: '也导出心跳、列表读取和节点之间的例行请求'}
     threads:
       takes: {integer: 'N', least: 1, most: 64}
-      commands: [analyze, status, trace, events]
+      commands: [analyze, status, sync, heartbeats, trace, events]
       says:
         en: 'the number of threads; it does not change the result (default: 2, or 1 on one core)'
         zh: '线程数，不影响结果（默认 2，只有一个核时为 1）'
@@ -476,6 +520,8 @@ synonyms:
   follow: [tail, watch, monitor, '-f', '--follow', '--watch']
   analyze: [report, check, run, scan]
   trace: [grep, search, find]
+  sync: [delays, lag]
+  heartbeats: [beats]
   events: [export]
   diff: [compare]
   explain: [why]

@@ -311,6 +311,10 @@ StatusWords:
     zh: '最近 {seconds} 秒内没有写入任何日志，可能反映不了当前状态'
   oldLogs: {en: 'the logs end at {time}; the state may have changed since then', zh: '日志止于 {time}；此后状态可能已经改变'}
 
+# Errors of `sync` and `heartbeats`.
+QuestionWords:
+  noFormat: {en: 'is not a format of {command}; use txt, md, csv or json', zh: '无效：{command} 的格式为 txt、md、csv 或 json'}
+
 # What the server of the Model Context Protocol says to an assistant.
 AssistantWords:
   analyze:
@@ -325,6 +329,13 @@ AssistantWords:
   status:
     en: 'Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.'
     zh: '显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。'
+  sync:
+    en: 'Lists the registrations, offlines, onlines and removals that reached a node late or never, worst first, with the delays of each node.'
+    zh: '列出延迟到达或始终未到达某个节点的注册、下线、上线和注销，最严重的在前，并给出各节点的延迟。'
+  heartbeats:
+    en: 'Lists the offlines and removals after which the client kept sending heartbeats or kept its connection, and whether the instance came back.'
+    zh: '列出之后客户端仍在发送心跳或保持连接的下线和注销，以及实例是否因此重新出现。'
+  over: {en: 'A change is late after this time, such as 1s or 500ms. Default: what is normal for the version.', zh: '超过该时长即为延迟，如 1s 或 500ms。默认为该版本的正常时长。'}
   service: {en: 'Only the instances of this service.', zh: '只看该服务的实例。'}
   expect:
     en: 'offline or online: check that the IP or ip:port in about has this state everywhere.'
@@ -396,6 +407,11 @@ IneffectiveWords:
   noEffect: {en: '''{option}'' has no effect: {reason.en}', zh: '''{option}'' 不起作用：{reason.zh}'}
   formatOfFollow: {en: 'follow prints findings as text; use -o FILE or -o - for a report', zh: '发现以文本输出；用 -o FILE 或 -o - 写出报告'}
   excluded: {en: '{option} excludes the rule', zh: '{option} 排除了该规则'}
+  belowMinimum: {en: 'the rule uses at least {minimum}', zh: '该规则的下限为 {minimum}'}
+  onlyV1: {en: 'it applies only to Nacos 1.x', zh: '它只适用于 Nacos 1.x'}
+  notV1: {en: 'it does not apply to Nacos 1.x', zh: '它不适用于 Nacos 1.x'}
+  notEvaluable: {en: 'the rule cannot be checked on these logs', zh: '无法根据这些日志检查该规则'}
+  onlyFindings: {en: 'JSON Lines have only findings', zh: 'JSON Lines 只包含发现'}
   twiceForAll:
     en: '''{option}'' is given more than once for every node; the last one is used'
     zh: '''{option}'' 对所有节点多次给出：以最后一个为准'
@@ -862,6 +878,8 @@ extension ToolOutputKind:
   reportData: {en: 'a JSON report', zh: 'JSON 格式的报告'}
   trace: {en: 'a trace', zh: 'trace 的结果'}
   status: {en: 'a result of status', zh: 'status 的结果'}
+  sync: {en: 'a result of sync', zh: 'sync 的结果'}
+  heartbeats: {en: 'a result of heartbeats', zh: 'heartbeats 的结果'}
   events: {en: 'a JSON export of events', zh: 'JSON 格式的事件'}
   eventTable: {en: 'a CSV export of events', zh: 'CSV 格式的事件'}
   eventDatabase: {en: 'a database of events', zh: '事件数据库'}

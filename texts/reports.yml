@@ -155,6 +155,7 @@ WordingAnswer:
   leftToDo: {en: 'LEFT TO DO', zh: '待处理'}
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
+  findings: {en: 'FINDINGS', zh: '发现'}
   stillOnline: {en: 'Still online: {names}.', zh: '{names} 仍在线。'}
   standingRisk: {en: 'Risk:', zh: '风险：'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}

@@ -15,6 +15,8 @@ HelpWords:
         nacoscope ssh://HOST/PATH …       fetch the logs; also k8s:// and docker://
         nacoscope status DIR              which node lists which instance now
         nacoscope status nacos://HOST     ask the nodes; needs no logs
+        nacoscope sync DIR                which changes reached which node late
+        nacoscope heartbeats DIR          heartbeats after an offline or removal
         nacoscope trace 10.0.4.1 DIR      show its log lines from all nodes
         nacoscope follow DIR              watch the logs and send alerts
         nacoscope explain 'LOG LINE'      explain one line, and what to do
@@ -32,6 +34,8 @@ HelpWords:
         nacoscope ssh://HOST/PATH …       远程获取日志；也支持 k8s:// 和 docker://
         nacoscope status DIR              各节点当前列出了哪些实例
         nacoscope status nacos://HOST     直接询问各节点，无需日志
+        nacoscope sync DIR                哪些变更延迟到达了哪个节点
+        nacoscope heartbeats DIR          下线或注销之后的心跳
         nacoscope trace 10.0.4.1 DIR      列出它在所有节点上的日志
         nacoscope follow DIR              持续跟踪日志并发送告警
         nacoscope explain '一行日志'      解释这行日志，并给出建议

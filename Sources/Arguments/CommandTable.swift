@@ -10,7 +10,9 @@ package struct CommandTable: Sendable {
   /// The first examples, with which `-h` and `--help` begin.
   package var summary = HelpWords.summary
   /// The commands that have an example in `summary`.
-  package var commandsInSummary: Set = ["analyze", "status", "trace", "follow", "explain", "diff"]
+  package var commandsInSummary: Set = [
+    "analyze", "status", "sync", "heartbeats", "trace", "follow", "explain", "diff",
+  ]
   /// The commands, in the order in which help lists them.
   package var commands: [CommandSpec]
   /// The options, in the order in which help lists them; those of one group are adjacent.

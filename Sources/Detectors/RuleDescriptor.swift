@@ -119,11 +119,20 @@ package struct RuleLimit: Sendable {
   package let key: String
   /// The default value.
   package let defaultValue: Int64
+  /// The lowest value that the rule can use.
+  package let minimum: Int64
+  /// True if it applies only to Nacos 1.x, false if only to later versions, and nil if to all.
+  package let isForV1: Bool?
   /// Sets the limit on a detector; does nothing for a detector of another type.
   let set: @Sendable (inout any Detector, Int64) -> Void
 
-  init<Owner: Detector>(_ key: String, _ place: any WritableKeyPath<Owner, Int64> & Sendable) {
+  init<Owner: Detector>(
+    _ key: String, _ place: any WritableKeyPath<Owner, Int64> & Sendable, minimum: Int64 = 1,
+    isForV1: Bool? = nil
+  ) {
     self.key = key
+    self.minimum = minimum
+    self.isForV1 = isForV1
     defaultValue = Owner()[keyPath: place]
     set = { detector, value in
       guard var owner = detector as? Owner else { return }

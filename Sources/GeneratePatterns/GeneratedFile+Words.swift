@@ -41,6 +41,7 @@ extension GeneratedFile {
     case "texts/command-line.yml": return try commandLine(reader)
     case "texts/node-problems.yml": return try problems(reader, as: "WordingNodeProblem")
     case "texts/issues.yml": return try topics(reader, in: "Wording", as: "WordingIssue")
+    case "texts/questions.yml": return try topics(reader, in: "Wording", as: "WordingQuestions")
     case "texts/events.yml": return try events(reader)
     default: throw GenerationError(description: "\(file.name): nothing is made of this file")
     }

@@ -1,2 +1,3 @@
-// Whoever follows a run needs its diagnosis too.
+// Whoever follows a run needs its diagnosis too, and the late changes.
 @_exported import Diagnosis
+@_exported import Questions

@@ -30,6 +30,8 @@ package struct RunOptions: Sendable {
   package var status: StatusQuery?
   /// Whether the report includes the number of instances of each service.
   package var countsInstances = false
+  /// Whether the facts need all registrations and connections, for `sync` and `heartbeats`.
+  package var answersQuestions = false
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
   /// Whether the caller merges the present answers of the nodes, so that stored ones are ignored.

@@ -2,3 +2,4 @@
 @_exported import Diagnosis
 @_exported import Documents
 @_exported import Live
+@_exported import Questions

@@ -159,6 +159,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static var `leftToDo`: Self { Self(message: Message(generated: Bilingual("LEFT TO DO", "待处理"))) }
   package static var `toCheck`: Self { Self(message: Message(generated: Bilingual("TO CHECK", "待确认"))) }
   package static var `happened`: Self { Self(message: Message(generated: Bilingual("WHAT HAPPENED", "事件经过"))) }
+  package static var `findings`: Self { Self(message: Message(generated: Bilingual("FINDINGS", "发现"))) }
   package static func `stillOnline`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Still online: {names}.", "{names} 仍在线。"), ["names": names.message])) }
   package static var `standingRisk`: Self { Self(message: Message(generated: Bilingual("Risk:", "风险："))) }
   package static func `alsoTrue`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The same happened to {names}.", "{names} 也是如此。"), ["names": names.message])) }

@@ -185,11 +185,18 @@ enum StatusWords {
   static func `oldLogs`(time: some CustomStringConvertible) -> Bilingual { Bilingual("the logs end at \(time); the state may have changed since then", "日志止于 \(time)；此后状态可能已经改变") }
 }
 
+enum QuestionWords {
+  static func `noFormat`(command: some CustomStringConvertible) -> Bilingual { Bilingual("is not a format of \(command); use txt, md, csv or json", "无效：\(command) 的格式为 txt、md、csv 或 json") }
+}
+
 enum AssistantWords {
   static var `analyze`: Bilingual { Bilingual("Start here. Reads the logs of a Nacos cluster and returns the verdict, a summary of the main incident, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.", "首先调用。读取 Nacos 集群的日志，返回结论、主要故障的摘要、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。") }
   static var `trace`: Bilingual { Bilingual("Lists what all nodes logged about one instance, service, client or minute, in the order of time.", "按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。") }
   static var `explain`: Bilingual { Bilingual("Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.", "解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。") }
   static var `status`: Bilingual { Bilingual("Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.", "显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。") }
+  static var `sync`: Bilingual { Bilingual("Lists the registrations, offlines, onlines and removals that reached a node late or never, worst first, with the delays of each node.", "列出延迟到达或始终未到达某个节点的注册、下线、上线和注销，最严重的在前，并给出各节点的延迟。") }
+  static var `heartbeats`: Bilingual { Bilingual("Lists the offlines and removals after which the client kept sending heartbeats or kept its connection, and whether the instance came back.", "列出之后客户端仍在发送心跳或保持连接的下线和注销，以及实例是否因此重新出现。") }
+  static var `over`: Bilingual { Bilingual("A change is late after this time, such as 1s or 500ms. Default: what is normal for the version.", "超过该时长即为延迟，如 1s 或 500ms。默认为该版本的正常时长。") }
   static var `service`: Bilingual { Bilingual("Only the instances of this service.", "只看该服务的实例。") }
   static var `expect`: Bilingual { Bilingual("offline or online: check that the IP or ip:port in about has this state everywhere.", "offline 或 online：检查 about 给出的 IP 或 ip:port 是否处处都是该状态。") }
   static func `path`(roots: some CustomStringConvertible) -> Bilingual { Bilingual("A directory with one subdirectory per node, a log file or an archive, in \(roots). Default: the first of these.", "位于 \(roots) 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。") }
@@ -245,6 +252,11 @@ enum IneffectiveWords {
   static func `noEffect`(option: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(option)' has no effect: \(reason.en)", "'\(option)' 不起作用：\(reason.zh)") }
   static var `formatOfFollow`: Bilingual { Bilingual("follow prints findings as text; use -o FILE or -o - for a report", "发现以文本输出；用 -o FILE 或 -o - 写出报告") }
   static func `excluded`(option: some CustomStringConvertible) -> Bilingual { Bilingual("\(option) excludes the rule", "\(option) 排除了该规则") }
+  static func `belowMinimum`(minimum: some CustomStringConvertible) -> Bilingual { Bilingual("the rule uses at least \(minimum)", "该规则的下限为 \(minimum)") }
+  static var `onlyV1`: Bilingual { Bilingual("it applies only to Nacos 1.x", "它只适用于 Nacos 1.x") }
+  static var `notV1`: Bilingual { Bilingual("it does not apply to Nacos 1.x", "它不适用于 Nacos 1.x") }
+  static var `notEvaluable`: Bilingual { Bilingual("the rule cannot be checked on these logs", "无法根据这些日志检查该规则") }
+  static var `onlyFindings`: Bilingual { Bilingual("JSON Lines have only findings", "JSON Lines 只包含发现") }
   static func `twiceForAll`(option: some CustomStringConvertible) -> Bilingual { Bilingual("'\(option)' is given more than once for every node; the last one is used", "'\(option)' 对所有节点多次给出：以最后一个为准") }
   static func `twice`(option: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { Bilingual("'\(option)' is given more than once for \(name); the last one is used", "'\(option)' 对 \(name) 多次给出：以最后一个为准") }
   static var `noColours`: Bilingual { Bilingual("this output has no colours", "输出的内容没有颜色") }
@@ -452,6 +464,8 @@ extension ToolOutputKind {
     case .reportData: Bilingual("a JSON report", "JSON 格式的报告")
     case .trace: Bilingual("a trace", "trace 的结果")
     case .status: Bilingual("a result of status", "status 的结果")
+    case .sync: Bilingual("a result of sync", "sync 的结果")
+    case .heartbeats: Bilingual("a result of heartbeats", "heartbeats 的结果")
     case .events: Bilingual("a JSON export of events", "JSON 格式的事件")
     case .eventTable: Bilingual("a CSV export of events", "CSV 格式的事件")
     case .eventDatabase: Bilingual("a database of events", "事件数据库")

@@ -96,6 +96,9 @@ enum Nacoscope {
     if let status = options.status {
       return try StatusCommand.run(status, options, processEnvironment, engine)
     }
+    if let question = options.question {
+      return try QuestionCommand.run(question, options, processEnvironment, engine)
+    }
     switch parsed.command.words.first {
     case "follow": return try FollowCommand.run(options, processEnvironment, engine)
     case "trace": return try TraceCommand.run(options, processEnvironment, engine)

@@ -75,6 +75,7 @@ class PipelineEngine: AnalysisEngine {
       return goesOn()
     }
     progress.clear()
+    IneffectiveOptionWarnings.warn(options, limitsOn: report, processEnvironment)
     return report
   }
 
@@ -312,6 +313,7 @@ class PipelineEngine: AnalysisEngine {
     }
     plan.listsAllCauses = options.outputs.contains { $0.kind == .reportData }
     plan.countsInstances = options.outputs.contains { $0.format == .metrics }
+    plan.answersQuestions = options.question != nil || options.overMs != nil
     plan.status = options.status?.query
     plan.askedNames = [options.service, options.about].compactMap(\.self)
     plan.stopsAtUntil = options.status != nil

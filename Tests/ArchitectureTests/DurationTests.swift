@@ -4,7 +4,8 @@ import Testing
 @Suite("Durations are defined in the Timing layer, or named as our own")
 struct DurationTests {
   private static let folders = [
-    "Analysis/Cluster/", "Detectors/", "JSON/", "Diagnosis/", "Live/", "Documents/", "Wording/",
+    "Analysis/Cluster/", "Detectors/", "JSON/", "Diagnosis/", "Questions/", "Live/", "Documents/",
+    "Wording/",
     "Outputs/",
   ]
   /// The files whose large numbers are ports, bytes, pixels or units of time.

@@ -24,7 +24,7 @@ struct InputTextTests {
     let allowed = """
       /InputText. /Redactor. /AdviceFormatter. /FailedCallsWording. Documents/Messages/
       Diagnosis/Model/ Diagnosis/FromLogs/ Diagnosis/Lists/ Diagnosis/Answers/ Diagnosis/Sightings/ /NameFilter.
-      Pipeline/ /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
+      /HeartbeatsAfterOffline. Pipeline/ /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
       """
     #expect(try users(of: "unredacted", besides: allowed) == [])
   }

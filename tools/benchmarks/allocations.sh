@@ -68,7 +68,7 @@ def within(names, classes):
     return [layer(f) in names or bool(re.search(r": \$s(%s)" % classes, f)) for f in profile["ftbl"]]
 
 early = within({"Input", "Recognition", "Records", "Patterns", "Events"}, "8Pipeline(10FileSource)")
-late = within({"Timelines", "Cluster", "Detectors"}, "4JSON|9Diagnosis|4Live|9Documents|7Wording|7Outputs|8Pipeline8Analyzer")
+late = within({"Timelines", "Cluster", "Detectors"}, "4JSON|9Diagnosis|9Questions|4Live|9Documents|7Wording|7Outputs|8Pipeline8Analyzer")
 # The first lines of a file are looked at more closely, however long it is.
 first = [bool(re.search(r": \$s5Input(?:14LineNormalizer|9FileProbe)", f)) for f in profile["ftbl"]]
 points = [p for p in profile["pps"] if not any(first[i] for i in p["fs"])]

@@ -1,5 +1,5 @@
 package import Analysis
-import Primitives
+package import Primitives
 
 /// The log evidence about one operation, gathered once for the cause analysis and the findings.
 final class OperationFacts {
@@ -100,6 +100,8 @@ final class OperationFacts {
   private(set) var unlisted: [NodeID] = []
   /// Longest normal delay until a change is visible on all nodes, in ms (docs/contributing/nacos.md, Delays).
   var limit: Int64 { Tolerance(isV1: isV1).late }
+
+  private(set) lazy var tally = HeartbeatTally(self)
 
   /// Gathers the evidence for an operation, given its effects and the replays that they were read from.
   init?(
@@ -371,6 +373,7 @@ package struct OperationResult: Sendable {
   package var effects: [OperationEffect]
   package var differential: [CandidateCause]
   package var findings: [Finding]
+  @Boxed package var heartbeats: HeartbeatTally?
 
   /// A hash of the findings, and of the effects of a request, for change detection.
   ///

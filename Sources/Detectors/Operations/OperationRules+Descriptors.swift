@@ -76,8 +76,8 @@ extension RuleDescriptor {
       .datumEnabled, .datumDisabled, .datum, .datumSame, .push, .raftApplyFailed,
     ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies],
     limits: [
-      RuleLimit("differs", \OperationRules.splitLimit),
-      RuleLimit("differs-1x", \OperationRules.splitLimitV1),
+      RuleLimit("differs", \OperationRules.splitLimit, isForV1: false),
+      RuleLimit("differs-1x", \OperationRules.splitLimitV1, isForV1: true),
     ])
 
   static let staleRead = RuleDescriptor(

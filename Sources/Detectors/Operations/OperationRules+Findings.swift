@@ -394,32 +394,22 @@ extension OperationRules {
 
   /// The finding for harmless heartbeats after an offline or removal, reported so that users do not suspect them.
   private func beats(_ facts: OperationFacts) -> Finding? {
-    let after = facts.beatsAfter.filter { !$0.beat.flags.contains(.forwarded) }
-    guard let first = after.first, let last = after.last, facts.operation.status < 400 else {
-      return nil
-    }
+    guard let tally = facts.tally else { return nil }
+    let end = tally.last.at + NacosTiming.accessLogResolution
     if facts.operation.kind == .offline {
       return facts.finding(
-        .heartbeatAfterOffline, .info, .proved, until: last.to,
-        measured: [.beats: Int64(after.count), .firstAfterMs: first.from - facts.span.to],
-        evidence: ends(first, last), variant: .normal)
+        .heartbeatAfterOffline, .info, .proved, until: end,
+        measured: [
+          .beats: Int64(tally.count), .firstAfterMs: max(0, tally.first.at - facts.span.to),
+        ],
+        evidence: tally.evidence, variant: .normal)
     }
     guard facts.compensation == nil, facts.returned.isEmpty, facts.providerReturn == nil,
       !facts.isOvertaken
     else { return nil }
     return facts.finding(
-      .heartbeatAfterOffline, .notice, .proved, until: last.to,
-      measured: [.beats: Int64(after.count)], evidence: ends(first, last), variant: .noReturn)
-  }
-
-  /// The lines of the first and the last heartbeat.
-  private func ends(
-    _ first: HeartbeatCollector.ObservedHeartbeat, _ last: HeartbeatCollector.ObservedHeartbeat
-  ) -> [Citation] {
-    let both = [first, last].map {
-      Citation($0.beat, of: $0.node, at: $0.to - NacosTiming.accessLogResolution)
-    }
-    return both[0].ref == both[1].ref ? [both[0]] : both
+      .heartbeatAfterOffline, .notice, .proved, until: end,
+      measured: [.beats: Int64(tally.count)], evidence: tally.evidence, variant: .noReturn)
   }
 
   private func notForwarded(_ facts: OperationFacts, _ about: CauseAnalysis) -> Finding? {
@@ -439,7 +429,8 @@ extension OperationRules {
   func late(_ facts: OperationFacts) -> [Finding] {
     guard facts.operation.status < 400 else { return [] }
     let critical = Tolerance(isV1: facts.isV1).split
-    return facts.late.filter { $0.delayLow ?? 0 > lateLimit }.map { effect in
+    let limit = givenLateLimit ?? facts.limit
+    return facts.effects.filter { $0.state == .applied && $0.delayLow ?? 0 > limit }.map { effect in
       let delay = effect.delayLow ?? 0
       return facts.finding(
         .syncDelay,

@@ -14,8 +14,12 @@ package struct OperationRules: Detector {
   /// Allows one retry and one verification (docs/contributing/nacos.md, Delays).
   package var splitLimitV1 = Tolerance(isV1: true).split
   package var splitLimit = Tolerance().split
-  /// The longest delay that is not reported, in ms; that of 1.x is never less than its own timers allow.
-  var lateLimit = Tolerance().late
+  /// The longest delay that is not reported, in ms; nil for what the timers of the version allow.
+  package private(set) var givenLateLimit: Int64?
+  var lateLimit: Int64 {
+    get { givenLateLimit ?? Tolerance().late }
+    set { givenLateLimit = newValue }
+  }
 
   /// False only in the test that compares the short path with the full one.
   var takesShortPath = true
@@ -23,6 +27,8 @@ package struct OperationRules: Detector {
   private var next = 0
   /// The heartbeats collected for the instance of each open operation, by operation id.
   private var watches: [Int: HeartbeatCollector] = [:]
+  /// The evaluated offlines whose heartbeats go on, by operation id.
+  private var lastingOfflines: [Int: (instance: InstanceID, tally: HeartbeatTally)] = [:]
   private var nextCollect = Instant.distantPast
   package private(set) var results: [OperationResult] = []
   /// The combined change-detection hash of all finished results.
@@ -47,6 +53,9 @@ package struct OperationRules: Detector {
       servicesByName.learn(clusterState.names)
       if let operationResult = assess(operation, clusterState, &known) {
         store(compacted(operationResult))
+        if let tally = operationResult.heartbeats, tally.isOpen {
+          lastingOfflines[operation.id] = (operation.instance, tally)
+        }
       }
       watches[operation.id] = nil
       next += 1
@@ -63,6 +72,14 @@ package struct OperationRules: Detector {
     guard now >= nextCollect else { return }
     nextCollect = now + OperationRules.collecting
     let settled = now - HeartbeatCollector.settling
+    for (id, tally) in lastingTallies(until: settled, clusterState) {
+      lastingOfflines[id]?.tally = tally
+      guard !tally.goesOn(at: settled) else { continue }
+      lastingOfflines[id] = nil
+      if let index = results.lastIndex(where: { $0.operation.id == id }) {
+        results[index].update(tally)
+      }
+    }
     for id in next..<clusterState.operations.nextID {
       guard let one = clusterState.operations.watched(id) else { continue }
       let end = min(
@@ -71,6 +88,35 @@ package struct OperationRules: Detector {
       watches[id, default: HeartbeatCollector(from: one.from - HeartbeatCollector.before)]
         .collect(one.instance, to: end, clusterState)
     }
+  }
+
+  /// The tallies of the evaluated offlines whose heartbeats went on, counted up to `limit`.
+  private func lastingTallies(until limit: Instant, _ clusterState: ClusterState) -> [Int:
+    HeartbeatTally]
+  {
+    guard !lastingOfflines.isEmpty else { return [:] }
+    let operations = clusterState.operations
+    var requests: [InstanceID: Instant] = [:]
+    for id in next..<operations.nextID
+    where operations[id].status < 400 && operations[id].kind != .update {
+      let start = operations.start(of: id)
+      requests[operations[id].instance] = min(
+        start, requests[operations[id].instance, default: start])
+    }
+    return lastingOfflines.mapValues { instance, earlier in
+      var tally = earlier
+      tally.extend(to: limit, of: instance, nextRequest: requests[instance], clusterState)
+      return tally
+    }
+  }
+
+  /// The finished results, with the heartbeats that have followed a long offline until now.
+  package func results(at clusterState: ClusterState) -> [OperationResult] {
+    var all = results
+    for (id, tally) in lastingTallies(until: clusterState.now + 1, clusterState) {
+      if let index = all.lastIndex(where: { $0.operation.id == id }) { all[index].update(tally) }
+    }
+    return all
   }
 
   /// Evaluates the remaining operations at the end of the input.
@@ -190,7 +236,8 @@ package struct OperationRules: Detector {
     }
     return OperationResult(
       operation: judged, effects: facts.effects, differential: causes,
-      findings: findings(facts, causes, about, expired: expired, clusterState))
+      findings: findings(facts, causes, about, expired: expired, clusterState),
+      heartbeats: facts.tally)
   }
 
   /// The result for a request that changed only an instance's weight; nil for any other.

@@ -123,6 +123,7 @@ extension RuleDescriptor {
     events: [.datumAdded, .datumRemoved, .listed, .unlisted, .clientRemove, .clientDisconnect],
     consequence: .ofNodes, needs: [.clients, .distro],
     limits: [
-      RuleLimit("least", \ServiceRules.minCount), RuleLimit("apart", \ServiceRules.maxGapMs),
+      RuleLimit("least", \ServiceRules.minCount, minimum: 2),
+      RuleLimit("apart", \ServiceRules.maxGapMs),
     ])
 }

@@ -1,6 +1,6 @@
 import Analysis
 import Detectors
-import Primitives
+package import Primitives
 
 /// Decides whether a report without findings may say that nothing went wrong.
 package enum AllClearCheck {
@@ -80,4 +80,7 @@ package enum AllClearCheck {
 extension Facts {
   /// The filters other than `--about`.
   package var otherFilters: [Filter] { filters.filter { $0.option != "--about" } }
+
+  /// The rules whose findings the user has asked for.
+  package var askedRules: [InputText] { filters.filter { $0.option == "--only" }.map(\.value) }
 }

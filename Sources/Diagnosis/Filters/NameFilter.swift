@@ -44,7 +44,7 @@ extension Facts {
 
   private var allSubjects: Set<Subject> {
     var all = Set(findings.map(\.subject) + findings.flatMap(\.instances).map(\.subject))
-    all.formUnion(findings.flatMap(\.emptyServices))
+    all.formUnion(findings.flatMap(\.emptyServices) + registrations.map(\.subject))
     all.formUnion(timelines.map(\.subject) + wrongListings.map(\.subject))
     all.formUnion((unresolvedIssues + retriedClicks).map(\.subject))
     all.formUnion(status?.instances.map(\.subject) ?? [])
@@ -118,6 +118,9 @@ private struct NameFilter {
     part.removeConsequences { !kept.contains($0) }
     part.timelines = facts.timelines.compactMap(narrowed)
     if !isNode { removeOtherInstances(from: &part) }
+    part.registrations.removeAll { registration in
+      !subjects.contains(registration.subject) && !registration.copies.contains { $0.node == word }
+    }
     part.uncited = [:]
     part.askedName = word
     part.unfilteredNumbers = numbers

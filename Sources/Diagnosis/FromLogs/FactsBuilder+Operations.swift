@@ -30,7 +30,9 @@ extension FactsBuilder {
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
       effects: result.effects.borrowed.map { effect($0, of: operation, problems) },
       differential: convertCauses(result.differential),
-      evidence: evidence.ids([Citation(operation.opener)] + operation.evidence))
+      evidence: evidence.ids([Citation(operation.opener)] + operation.evidence),
+      heartbeats: result.heartbeats.map(heartbeats),
+      connection: openConnection(after: result, among: publications))
     // A failed request that was not forwarded has no evidence of being executed.
     if made.executedAt == nil, operation.wasAccepted {
       made.executedAt = operation.requested.map(moment)
@@ -70,6 +72,7 @@ extension FactsBuilder {
     if let lag = effect.lag, let span = operation.span {
       let observed = clusterState.observedTime(of: effect.node, at: clusterState.closing)
       let end = lag.until ?? min(observed, span.to + OperationStore.window)
+      if let limit = facts.lateLimitMs, lag.until != nil, end - span.to <= limit { return made }
       let cause = NodeProblemFinder.cause(
         of: lag, on: effect.node, after: operation, through: clusterState.channel(of: operation),
         until: end, among: problems)

@@ -17,6 +17,9 @@ package final class FactsBuilder {
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
   package var countsInstances = false
+  /// Whether to add what only `sync` and `heartbeats` show: all registrations, connections and the lines of heartbeats.
+  package var answersQuestions = false
+  private(set) lazy var publications = answersQuestions ? clusterState.publications : [:]
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
   /// False if a log mixes the lines of several nodes.
@@ -113,6 +116,7 @@ package final class FactsBuilder {
     facts.consumers = consumers(shown.calls)
     facts.status = statusQuery.map { status($0, table.source) }
     if countsInstances { facts.instanceCounts = instanceCounts(table.source) }
+    if answersQuestions { facts.registrations = registrations }
     recordOmitted(omittedHistoryCount, from: "timelines")
     recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
     facts.fillPorts(from: clusterState.ports)
@@ -228,6 +232,7 @@ package final class FactsBuilder {
 
   private func cite(_ result: OperationResult) {
     evidence.cite(result.operation.evidence)
+    if answersQuestions, let tally = result.heartbeats { evidence.cite(tally.evidence) }
     result.effects.borrowed.visit { effect in
       evidence.cite(effect.evidence)
       if let back = effect.back { evidence.cite(back.evidence) }

@@ -21,6 +21,8 @@ package struct Facts: Sendable {
   package var operations: [Operation] = []
   /// Counts of the routine operations, such as registrations, that `operations` omits because no finding cites them.
   package var uncited: [Operation.Kind: Int] = [:]
+  /// The ordinary registrations, if the delays of all changes were asked for.
+  package var registrations: [Registration] = []
   package var findings: [Finding] = []
   /// False for a stored report of a release that had neither node problems nor unresolved issues.
   package var includesNodeProblems = true
@@ -54,6 +56,8 @@ package struct Facts: Sendable {
   package var askedName: InputText?
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
+  /// The delay after which a change is late, if the user has set it.
+  package var lateLimitMs: Int64?
   package var harmless: [PatternSummary] = []
   /// The reason why each logged error is or is not a task, for `-v`.
   package var errorDecisions: [ErrorDecision] = []

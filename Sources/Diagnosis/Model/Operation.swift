@@ -30,6 +30,8 @@ extension Facts {
     /// Up to eight guesses at what an unidentified `write` request did, best first.
     package var candidates: [OperationCandidate] = []
     package var evidence: [String] = []
+    @Boxed package var heartbeats: Heartbeats?
+    @Boxed package var connection: OpenConnection?
   }
 
   package struct NodeEffect: Sendable {

@@ -12,6 +12,8 @@ package enum ToolOutputKind: CaseIterable, Sendable {
   case trace
   /// The output of `status` in any format.
   case status
+  /// The outputs of these commands in any format.
+  case sync, heartbeats
   /// JSON lines with the schema `nacoscope.event/1`.
   case events
   case eventTable
@@ -109,6 +111,14 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     (.status, ["● ", "✓ "], ["Instance status", "实例状态"]),
     (.status, ["# Instance status\n", "# 实例状态\n"], ["**"]),
     (.status, ["{\n"], ["  \"schema\": \"nacoscope.status/"]),
+    (.sync, ["● ", "✓ "], ["Sync delays", "同步延迟"]),
+    (.sync, ["# Sync delays\n", "# 同步延迟\n"], ["**"]),
+    (.sync, ["{\n"], ["  \"schema\": \"nacoscope.sync/"]),
+    (.sync, ["arrived,delay_ms,at_most_ms,at,"], []),
+    (.heartbeats, ["● ", "✓ "], ["Heartbeats after an offline", "下线后的心跳"]),
+    (.heartbeats, ["# Heartbeats after an offline\n", "# 下线后的心跳\n"], ["**"]),
+    (.heartbeats, ["{\n"], ["  \"schema\": \"nacoscope.heartbeats/"]),
+    (.heartbeats, ["effect,back_after_ms,at,request,"], []),
     (.manifest, ["{\n"], ["  \"schema\": \"nacoscope.collection/"]),
     (.pods, ["{\n"], ["  \"schema\": \"nacoscope.pods/"]),
     (.registry, ["{\n"], ["  \"schema\": \"nacoscope.registry/"]),

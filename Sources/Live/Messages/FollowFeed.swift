@@ -16,6 +16,8 @@ package struct FollowFeed {
 
   private var incidents: IncidentTracker
   private var operations = OperationFeed()
+  /// Nil unless the user has asked for late changes.
+  private var lateChanges: LateChangeFeed?
   private var routine = RoutineNotices()
   private var queue: ArraySlice<Pending> = []
   private var lastTime = Int64.min
@@ -29,7 +31,7 @@ package struct FollowFeed {
   private var formerCounts: [Severity: Int] = [:]
   /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
   package private(set) var needsUpdates = false
-  /// Whether a recovery may be held back until the logs continue, so that the next line calls for a report.
+  /// Whether the next line calls for a report, even if no finding changes.
   package private(set) var awaitsLines = false
 
   /// How long nothing must be wrong before the all-clear, in ms.
@@ -40,7 +42,10 @@ package struct FollowFeed {
   private static let maxPastIncidents = 5
 
   /// Continues from the `encoded` state of a previous run, if any.
-  package init(_ saved: SavedChanges? = nil) { incidents = IncidentTracker(saved) }
+  package init(_ saved: SavedChanges? = nil, lateAfterMs: Int64? = nil) {
+    incidents = IncidentTracker(saved)
+    lateChanges = lateAfterMs.map(LateChangeFeed.init)
+  }
 
   package var encoded: [UInt8] { incidents.tracker.encoded }
 
@@ -59,12 +64,14 @@ package struct FollowFeed {
   ) {
     incidents.adopt(diagnosis, at: moment, lacksOldLogs: lacksOldLogs)
     operations.adopt(diagnosis.facts, at: moment, includingWaiting: true)
+    lateChanges?.adopt(diagnosis, at: moment)
     if let horizon { operations.horizon = horizon }
   }
 
   /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.
   package mutating func skipPast(_ diagnosis: Diagnosis, at moment: FollowMoment) -> [Severity] {
     operations.adopt(diagnosis.facts, at: moment, includingWaiting: false)
+    lateChanges?.adopt(diagnosis, at: moment)
     let past = incidents.updates(for: diagnosis, at: moment).filter { $0.entry?.isOver == true }
     guard past.count > Self.maxPastIncidents else { return [] }
     for var update in past {
@@ -111,6 +118,7 @@ package struct FollowFeed {
     }
     let source = FollowMessage.Source(diagnosis)
     var lines = operations.lines(for: diagnosis.facts, at: moment)
+    lines += lateChanges?.lines(for: diagnosis, at: moment) ?? []
     if let counts = routine.takeCounts(at: moment) {
       lines.append((.routine(counts), moment.newest))
     }
@@ -119,8 +127,11 @@ package struct FollowFeed {
     source.citedIDs = queue.compactMap { $0.updates.first?.change?.lead.evidence.first }
     guard drain(deliver) else { return true }
     queueAllClear(source, at: moment)
-    needsUpdates = operations.hasDeferredLines || clearSince != nil || incidents.mayChange
-    awaitsLines = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
+    let hasDeferredLines = operations.hasDeferredLines || lateChanges?.hasDeferredLine == true
+    needsUpdates = hasDeferredLines || clearSince != nil || incidents.mayChange
+    let holdsRecovery = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
+    // A change can be late for the user without causing a finding.
+    awaitsLines = holdsRecovery || lateChanges != nil
     guard drain(deliver) else { return true }
     return !moment.isBlind && incidents.tracker.awaitsConfirmation
   }

@@ -7,6 +7,8 @@ package struct FollowMessage {
     case incident(IncidentChange, id: String)
     case operation(OperationProgress)
     case foldedOperations(OperationFeed.Folded)
+    case lateChange(SyncDelays.Delay)
+    case foldedLateChanges(LateChangeFeed.Folded)
     case routine(RoutineNotices.Counts)
     /// The severity is the highest of the incidents that have ended.
     case allClear(Severity)

@@ -20,8 +20,8 @@ package struct OperationFeed {
   private var tracker = ChangeTracker(nil)
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
   var horizon = Int64.min
-  /// The times of the latest lines; operations with trouble have an allowance of their own.
-  private var recentLines: [Bool: [Int64]] = [:]
+  /// Operations with trouble have an allowance of their own.
+  private var allowances: [Bool: LineAllowance] = [:]
   private var folded: Folded?
   /// The number of operations that were printed or folded.
   private(set) var count = 0
@@ -29,9 +29,6 @@ package struct OperationFeed {
   private(set) var hasDeferredLines = false
   /// Whether a node has yet to apply an operation whose effects the analysis still tracks.
   private(set) var isWaiting = false
-
-  private static let maxLinesPerWindow = 10
-  private static let windowMs = OwnDuration.seconds(30)
 
   /// Marks operations as printed, optionally except those for which a node is waiting.
   mutating func adopt(_ facts: Facts, at moment: FollowMoment, includingWaiting: Bool) {
@@ -52,9 +49,7 @@ package struct OperationFeed {
       record(progress, after: before)
       lines += flush(at: at)
       let hasTrouble = before != nil || progress.isWaiting || progress.hasGoneWrong
-      let recent = recentLines[hasTrouble, default: []].filter { abs(at - $0) < Self.windowMs }
-      if recent.count < Self.maxLinesPerWindow {
-        recentLines[hasTrouble] = recent + [at]
+      if allowances[hasTrouble, default: LineAllowance()].take(at: at) {
         lines.append((.operation(progress), at))
       } else {
         fold(progress, at: at)
@@ -123,7 +118,9 @@ package struct OperationFeed {
   }
 
   private mutating func flush(at time: Int64) -> [Line] {
-    guard let counts = folded, time >= counts.interval.start + Self.windowMs else { return [] }
+    guard let counts = folded, time >= counts.interval.start + LineAllowance.windowMs else {
+      return []
+    }
     folded = nil
     return [(.foldedOperations(counts), counts.interval.end)]
   }

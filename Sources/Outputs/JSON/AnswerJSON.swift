@@ -18,7 +18,8 @@ package enum AnswerJSON {
     let wording = Wording(diagnosis, options)
     let answer = ShortAnswer(wording).withFirstSteps(wording.words)
     let summary = wording.incidents.first.map { IncidentSummary($0, wording) }
-    let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
+    let entries = answer.parts.flatMap(\.entries) + answer.askedFindings.entries
+    let cited = entries.flatMap { $0.evidence.prefix(limitSteps[0].lines) }
     let records = Dictionary(firstOf: wording.allFacts.evidence.read(cited).map { ($0.id, $0) })
     return limitSteps.lazy.map { bytes(answer, summary, wording, records, $0) }.first {
       $0.count <= maxBytes
@@ -58,7 +59,8 @@ package enum AnswerJSON {
     let reasons = problems.map { words($0.source) + ": " + wording.localized($0.message) }
     let unread = answer.scope + answer.caveats + reasons
     // Wrong listings come first, and failures before successes.
-    let happened = entries(.happened).sorted(on: \.weight, by: >).prioritizing(\.isWrongListing)
+    let happened = (entries(.happened) + answer.askedFindings.entries).sorted(on: \.weight, by: >)
+      .prioritizing(\.isWrongListing)
     let calls = wording.facts.failedCalls.compactMap(\.calls).sorted { $0.count > $1.count }
     return JSONWriter.document("nacoscope.answer/1", words.redactor, openDepth: 0) { json in
       json.member("notice", notice(words.language))
@@ -83,6 +85,8 @@ package enum AnswerJSON {
       if case let risks = entries(.risks).prefix(limits.others), !risks.isEmpty {
         json.member("risks", risks.map { text($0.paragraph(words)) })
       }
+      if let line = answer.lateSync { json.member("lateSync", text(line)) }
+      if let line = answer.heartbeats { json.member("heartbeats", text(line)) }
       json.member("notRead", unread.prefix(limits.others + 1).map(text))
       json.member("closing", textIfAny(answer.closing))
       let more = [

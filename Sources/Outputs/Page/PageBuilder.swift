@@ -40,7 +40,8 @@ struct PageBuilder: SectionBuilder {
       }
     }
     page.sections +=
-      incidents(postMortem) + InstanceTable(wording).build()
+      HTMLPage.sections(postMortem.askedFindings) + incidents(postMortem)
+      + InstanceTable(wording).build()
       + HTMLPage.sections(KnownProblemsSection(wording).blocks())
     for case .part(let title, _, let blocks) in Appendix(wording).parts {
       page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))

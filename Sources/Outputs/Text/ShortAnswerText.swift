@@ -4,7 +4,7 @@ import Primitives
 package struct ShortAnswerText {
   /// The number of lines that the text is shortened to; a command counts as one.
   ///
-  /// Only the lines that name further tasks, the incidents and the exit status come on top.
+  /// Only further tasks, late sync and heartbeats, the findings of `--only`, the incidents and the exit status come on top.
   static let maxLines = 14
   /// The maximum number of entries under a heading, except with `--all`.
   static let maxEntries = 12
@@ -63,6 +63,8 @@ package struct ShortAnswerText {
   private func text(of whole: ShortAnswer) -> String {
     var answer = whole
     var lines = head(answer)
+    // The closing sentence would be about past events, which the findings of `--only` replace.
+    if !answer.askedFindings.entries.isEmpty { answer.closing = RichText() }
     var limits = limits(for: answer, room: Self.maxLines - lines.count)
     if mixesIncidents(answer, limits) {
       answer.parts.removeAll { $0.title == .happened }
@@ -71,6 +73,8 @@ package struct ShortAnswerText {
     }
     limits.namesAllTasks = true
     lines += body(answer, limits)
+    if !answer.flags.isEmpty { lines += limits.gap + wrapped(answer.flags) }
+    lines += section(answer.askedFindings, wording.options.showsAll ? .unlimited : DisplayLimits())
     if !answer.incidentLines.isEmpty { lines += limits.gap + incidentList(answer.incidentLines) }
     lines += wrapped(exitNote.map { .toned($0, .faint) })
     return lines.map { $0 + "\n" }.joined()

@@ -26,11 +26,12 @@ extension FactsCollector {
     if !rejected.problems.isEmpty { context.isRejected = { !rejected.allows($0) } }
     var results: [OperationResult] = []
     if rejected.allowsComparingNodes {
-      results = analyzer.detectors.operations.results
+      results = analyzer.detectors.operations.results(at: analyzer.clusterState)
       if !pending.isEmpty { results += pending }
       builder.statusQuery = plan.status
       builder.askedNames = plan.askedNames
       builder.countsInstances = plan.countsInstances
+      builder.answersQuestions = plan.answersQuestions
       context.archive = analyzer.finishedArchive(pending, calls: detected.compactMap(\.calls))
       context.isAsked = builder.isAsked
       builder.omittedHistoryCount = context.archive.leftOut

@@ -154,7 +154,7 @@ struct InstanceLives: SectionBuilder {
 }
 
 extension WordingMechanism {
-  fileprivate init(_ mechanism: Facts.WrongListing.Mechanism) {
+  init(_ mechanism: Facts.WrongListing.Mechanism) {
     self =
       switch mechanism {
       case .oldConnection: .oldConnection

@@ -86,6 +86,10 @@ package struct ShortAnswer {
   package let scope: [RichText]
   /// The summary of the main incident; empty unless the answer has a lead.
   package let summary: RichText
+  /// A line on the changes that were late, and one on heartbeats after an offline; nil if there were none.
+  package let lateSync, heartbeats: RichText?
+  /// The findings of the rules of `--only`, which replace the past events.
+  package let askedFindings: AnswerSection
   /// The non-empty parts of the answer, the most important first.
   package var parts: [AnswerSection]
   /// In time order.
@@ -96,6 +100,8 @@ package struct ShortAnswer {
   package var closing: RichText
   /// Notes on input that the verdict does not cover, shown as the last lines.
   package let caveats: [RichText]
+
+  package var flags: [RichText] { [lateSync, heartbeats].compactMap(\.self) }
 
   /// Builds the short answer for a report.
   ///
@@ -113,12 +119,16 @@ package struct ShortAnswer {
     scope =
       notes.sentences() + builder.unfinishedStarts() + builder.applicationNotes()
       + InstanceLives(wording).lines + builder.leadingConsumerLines()
+    lateSync = QuestionFlags(wording).lateSync
+    heartbeats = QuestionFlags(wording).heartbeats
+    askedFindings = AnswerSection(title: .findings, entries: builder.askedFindings())
     caveats = builder.unshown(verdict) + notes.skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),
       AnswerSection(title: .toCheck, entries: toCheck),
       AnswerSection(title: .risks, entries: builder.risks()),
-      AnswerSection(title: .happened, entries: builder.happened()),
+      AnswerSection(
+        title: .happened, entries: askedFindings.entries.isEmpty ? builder.happened() : []),
     ].filter { !$0.entries.isEmpty }
     wrongListings = builder.wrongListings()
     closing = builder.closing(isEndKnown: !incidents.isEmpty) ?? RichText()

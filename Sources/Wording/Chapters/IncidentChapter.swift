@@ -87,6 +87,7 @@ package struct IncidentChapter {
     }
     let table = ImpactTable(harm: incident.harm, wording: wording)
     var impact = table.blocks(maxRows: detail.maxServices) + list(.impact)
+    impact += QuestionFlags(wording).blocks(of: incident)
     if detail.hasChart { impact += IncidentChartBuilder(wording).chart(of: incident) }
     var cause = list(.explanation)
     if detail.hasReach, let reach = ReachTable(wording).table(of: incident) {

@@ -29,7 +29,7 @@ package struct PostMortem {
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
     let opening = [.heading(title, level: 1), .paragraph(header)] + caveats
-    let ending = remainingTasks + standingRisks + routineEvents + closing
+    let ending = remainingTasks + askedFindings + standingRisks + routineEvents + closing
     var freeLines = Self.maxLines
     if !hasSeveralIncidents { freeLines -= MarkdownReport.lineCount(opening + ending) }
     let middle = overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) }
@@ -171,6 +171,17 @@ package struct PostMortem {
       + wording.leftOut(entries.count - Self.maxRoutineEvents)
   }
 
+  /// The findings of the rules of `--only`.
+  package var askedFindings: [DocumentBlock] {
+    let entries = answer.askedFindings.entries
+    guard !entries.isEmpty else { return [] }
+    let shown = entries.prefix(wording.options.hasAppendix ? .max : Self.maxChapters)
+    return [
+      .heading(words(WordingFlag.findings), level: 2), .list(shown.map { $0.listItem(wording) }),
+    ]
+      + wording.leftOut(entries.count - shown.count)
+  }
+
   /// The open tasks that belong to no incident, and the risks that the members' answers show.
   private var standingRisks: [DocumentBlock] {
     let builder = ShortAnswerBuilder(wording)
@@ -186,9 +197,12 @@ package struct PostMortem {
   }
 
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
+  ///
+  /// Without a chapter, the lines on late sync and heartbeats precede it.
   package var closing: [DocumentBlock] {
     let isNew = incidents.isEmpty || !facts.input.isHistory && facts.nodeProblems.isEmpty
-    return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []
+    let flags = incidents.isEmpty ? answer.flags : []
+    return (flags + (isNew ? [answer.closing] : [])).filter { !$0.isEmpty }.map { .paragraph($0) }
   }
 
   // MARK: appendix

@@ -37,7 +37,8 @@ extension FollowMessage {
     }
     let time = TimeFormatter.second(at, of: source.diagnosis.facts)
     switch content {
-    case .operation, .foldedOperations, .routine, .summary: return nil
+    case .operation, .foldedOperations, .lateChange, .foldedLateChanges, .routine, .summary:
+      return nil
     case .allClear(let severity):
       let finding = Facts.Finding.marker(
         id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,

@@ -29,6 +29,11 @@ struct FollowMessageText {
       return entry(
         say(.moreOperations(count: all.count, failed: all.failed, time: time, waiting: all.waiting))
       )
+    case .lateChange(let delay): return entry(DelayWording(wording).line(delay))
+    case .foldedLateChanges(let all):
+      let longest = DelayWording(wording).figure(all.longestMs)
+      let since = clock.second(all.interval.start)
+      return entry(words(WordingFlag.moreLate(count: all.count, longest: longest, time: since)))
     case .routine(let counts):
       let rules: [InputText] = counts.byRule.sorted { $0.key < $1.key }.map { "\($0) \($1)" }
       let count = counts.byRule.values.reduce(0, +)

@@ -15,6 +15,8 @@ package final class Wording {
   package let options: RenderOptions
   let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
+  private(set) lazy var syncDelays = SyncDelays(diagnosis)
+  private(set) lazy var heartbeatsAfterOffline = HeartbeatsAfterOffline(diagnosis)
 
   package var tasks: [Diagnosis.Task] { diagnosis.tasks }
   package var incidents: [Incident] { diagnosis.incidents }

@@ -28,13 +28,7 @@ enum AnalyzeCommand {
       diagnosis = part
     }
     for case let name? in [options.service, options.about] {
-      // An answer about the whole cluster, or about nothing, could be taken for an all-clear.
-      guard diagnosis.facts.mentions(InputText(name)) else {
-        processEnvironment.printError(RunWords.unknownSubject(about: name))
-        processEnvironment.suggest(diagnosis.facts.names(similarTo: InputText(name)))
-        processEnvironment.printMessage(RunWords.findSubject)
-        return .incomplete
-      }
+      guard checkSubject(name, in: diagnosis.facts, processEnvironment) else { return .incomplete }
       diagnosis = diagnosis.about(InputText(name))
     }
     var knownWarnings = KnownIssueWarnings(options: options)
@@ -53,6 +47,19 @@ enum AnalyzeCommand {
       }
     }
     return complete ? ExitStatus(of: diagnosis, options) : .incomplete
+  }
+
+  /// Returns false, and prints an error, if the logs do not mention `name`.
+  ///
+  /// An answer about the whole cluster, or about nothing, could be taken for an all-clear.
+  static func checkSubject(
+    _ name: String, in facts: Facts, _ processEnvironment: ProcessEnvironment
+  ) -> Bool {
+    if facts.mentions(InputText(name)) { return true }
+    processEnvironment.printError(RunWords.unknownSubject(about: name))
+    processEnvironment.suggest(facts.names(similarTo: InputText(name)))
+    processEnvironment.printMessage(RunWords.findSubject)
+    return false
   }
 
   /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped and each error's disposition.

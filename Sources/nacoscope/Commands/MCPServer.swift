@@ -21,7 +21,7 @@ struct MCPServer<Reader: AnalysisEngine> {
   /// All supported MCP protocol revisions; from 2026-07-28 on there is no handshake, and each request names its
   /// revision.
   private var revisions: [String] { ["2026-07-28"] + handshakeRevisions }
-  /// Size limits in bytes for a request and for the output of `trace`, `status` and `explain`.
+  /// Size limits in bytes for a request and for the output of every tool but `analyze`.
   private let maxRequestBytes = 1 << 20, maxTextBytes = 8_000
 
   /// An MCP tool, whose arguments are all strings.
@@ -43,9 +43,15 @@ struct MCPServer<Reader: AnalysisEngine> {
         [("what", AssistantWords.what)] + path + [since, until]
       ),
       ("status", AssistantWords.status, [], path + address + filters + [until]),
+      (
+        "sync", AssistantWords.sync, [],
+        path + [about, ("over", AssistantWords.over), since, until]
+      ),
+      ("heartbeats", AssistantWords.heartbeats, [], path + [about, since, until]),
       ("explain", AssistantWords.explain, ["line"], [("line", AssistantWords.line)]),
     ]
-    return all.filter { $0.name != "trace" || !roots.isEmpty }
+    let needLogs = ["trace", "sync", "heartbeats"]
+    return all.filter { !needLogs.contains($0.name) || !roots.isEmpty }
   }
 
   private var addressNames: String { addresses.joined(separator: ", ") }

@@ -55,6 +55,7 @@ struct FollowLoop: ~Copyable {
   /// The number of reads of the registry at the last check, the hash of their result, and whether any had an answer.
   private var answers = (readCount: 0, fingerprint: 0, hasAny: false)
   private var hasCheckedNodeNames = false
+  private var hasCheckedLimits = false
   private var progress: ProgressLines?
   private(set) var isOver = false
 
@@ -112,6 +113,12 @@ struct FollowLoop: ~Copyable {
   }
 
   /// Warns once of options that name no node; the nodes of a stream are known only after its backlog.
+  private mutating func checkLimits(against facts: Facts) {
+    guard !hasCheckedLimits, !facts.nodes.isEmpty else { return }
+    hasCheckedLimits = true
+    IneffectiveOptionWarnings.warn(options, limitsOn: facts, session.processEnvironment)
+  }
+
   private mutating func checkNodeNames() {
     guard !hasCheckedNodeNames else { return }
     hasCheckedNodeNames = true
@@ -250,6 +257,7 @@ struct FollowLoop: ~Copyable {
     reported = present.hash
     reportedEventCount = analyzedEventCount
     if live.run.nodeCount > 0 { checkNodeNames() }
+    checkLimits(against: report)
     warnOfRejectedInput(in: whole.facts)
     connectionReporter.recordOutages(in: whole.facts)
     adoptPast(beside: report)
@@ -353,6 +361,7 @@ struct FollowLoop: ~Copyable {
     let diagnosis = known.partition(recent).reported
     let report = diagnosis.facts
     checkNodeNames()
+    checkLimits(against: report)
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {

@@ -40,7 +40,7 @@ struct FollowReporter {
       findings = FindingFeed(savedFindings, reportsEveryID: options.writesJSONLines)
     }
     if !options.writesJSONLines || session.alarm != nil {
-      feed = FollowFeed(savedFeed)
+      feed = FollowFeed(savedFeed, lateAfterMs: options.overMs)
     }
     hasSavedFeed = savedFeed != nil
   }

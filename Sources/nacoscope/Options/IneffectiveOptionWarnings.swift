@@ -1,4 +1,6 @@
 import Arguments
+import Detectors
+import Diagnosis
 import Glibc
 import Pipeline
 import Primitives
@@ -25,6 +27,9 @@ enum IneffectiveOptionWarnings {
     if command == "follow", !options.outputsAreNamed, !options.writesJSONLines {
       let format = parsed.isOn("brief") ? "--brief" : parsed.text("format").map { "--format \($0)" }
       if let format { say(format, IneffectiveWords.formatOfFollow) }
+    }
+    if let over = parsed.text("over"), command == "follow", options.writesJSONLines {
+      say("--over \(over)", IneffectiveWords.onlyFindings)
     }
     for (rule, key, value) in options.limits {
       let isSkipped = options.skip.contains(rule)
@@ -68,6 +73,39 @@ enum IneffectiveOptionWarnings {
   private static func isEmpty(_ path: String) -> Bool {
     var facts = stat()
     return unsafe stat(path, &facts) == 0 && facts.st_mode & S_IFMT == S_IFREG && facts.st_size == 0
+  }
+
+  /// Warns about limits that are too low for their rule, or that cannot apply to these logs.
+  static func warn(
+    _ options: Options, limitsOn facts: Facts, _ processEnvironment: ProcessEnvironment
+  ) {
+    guard options.verbosity != .quiet else { return }
+    for (rule, key, value) in options.limits {
+      let limit = Rule(rawValue: rule)?.descriptor.limits.first { $0.key == key }
+      guard let limit, let reason = obstacle(to: limit, of: rule, value: value, in: facts) else {
+        continue
+      }
+      let option = "--limit \(rule).\(key)=\(value)"
+      processEnvironment.printMessage(IneffectiveWords.noEffect(option: option, reason: reason))
+    }
+  }
+
+  private static func obstacle(to limit: RuleLimit, of rule: String, value: String, in facts: Facts)
+    -> Bilingual?
+  {
+    if let number = Int64(value), number < limit.minimum {
+      return IneffectiveWords.belowMinimum(minimum: limit.minimum)
+    }
+    guard !facts.nodes.isEmpty else { return nil }
+    if let isForV1 = limit.isForV1,
+      facts.nodes.allSatisfy({ $0.version?.value.hasPrefix("1.") == !isForV1 })
+    {
+      return isForV1 ? IneffectiveWords.onlyV1 : IneffectiveWords.notV1
+    }
+    let unchecked = Set(facts.notEvaluable.filter { $0.rule == rule }.map(\.node))
+    let isUnchecked =
+      unchecked.contains(nil) || facts.nodes.allSatisfy { unchecked.contains($0.id) }
+    return isUnchecked ? IneffectiveWords.notEvaluable : nil
   }
 
   /// Warns about options that name a node that is not in `nodes`.

@@ -40,11 +40,13 @@ extension Options {
     _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment
   ) {
     var operands = parsed.operands[...]
-    if ["analyze", "status", "follow", "collect"].contains(parsed.command.words.first) {
+    if ["analyze", "status", "sync", "heartbeats", "follow", "collect"].contains(
+      parsed.command.words.first)
+    {
       operands = Options.withNacosAddresses(parsed, exists: processEnvironment.exists)[...]
     }
     switch parsed.command.words.first {
-    case "analyze", "status":
+    case "analyze", "status", "sync", "heartbeats":
       about = parsed.text("about").map { IPAddress.canonical($0) }
       if parsed.command.words.first == "analyze", let name = parsed.text("service") {
         service = name
@@ -129,6 +131,11 @@ extension Options {
     } else if parsed.command.name == "status" {
       status = try StatusOptions(parsed, about: about)
       try readStatusOutputs(paths, word)
+    } else if let asked = try QuestionOptions(parsed) {
+      question = asked
+      (showsAll, outputsAreNamed) = (parsed.isOn("all"), !paths.isEmpty)
+      outputs = try asked.outputs(paths)
+      try Options.checkTargets(files, sources)
     } else if !reports.isEmpty {
       try readReviewOutputs(parsed.all("output"), word)
       // As with `grep -q`, the exit status is the answer.
@@ -333,6 +340,7 @@ extension Options {
   private mutating func readRules(_ parsed: ParsedArguments, _ known: () -> [String])
     throws(UsageError)
   {
+    overMs = parsed.milliseconds("over")
     only = parsed.all("only")
     skip = parsed.all("skip")
     let limited = parsed.pairs("limit")

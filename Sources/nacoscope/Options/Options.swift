@@ -45,12 +45,16 @@ struct Options {
   var events: EventOptions?
   /// The options of `status`; nil for other commands.
   var status: StatusOptions?
+  /// The options of `sync` and `heartbeats`; nil for other commands.
+  var question: QuestionOptions?
+  /// The value of `--over`.
+  var overMs: Int64?
   /// Whether `explain` or `follow` writes JSON lines.
   var writesJSONLines = false
   /// The destinations of the report, which include stdout only without `-o` or with `-o -`.
   var outputs: [OutputDestination] = []
   var outputsAreNamed = false
-  /// Whether `analyze` has `--all`; nil for other commands.
+  /// Whether `analyze`, `sync` or `heartbeats` has `--all`; nil for other commands.
   var showsAll: Bool?
   var hasAppendix = false
   /// The number of the only incident to report.

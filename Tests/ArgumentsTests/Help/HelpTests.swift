@@ -13,6 +13,8 @@ struct HelpTests {
         Usage:
           nacoscope [analyze] [OPTION…] SOURCE…
           nacoscope status [OPTION…] SOURCE… [WHAT]
+          nacoscope sync [OPTION…] SOURCE… [WHAT]
+          nacoscope heartbeats [OPTION…] SOURCE… [WHAT]
           nacoscope follow [OPTION…] SOURCE…
           nacoscope trace [OPTION…] WHAT SOURCE…
           nacoscope events [OPTION…] SOURCE…
@@ -32,6 +34,9 @@ struct HelpTests {
         Commands:
           analyze                     read the logs and report what happened (the default command)
           status                      show which nodes and consumers list which instances now
+          sync                        show which changes reached which node late, worst first
+          heartbeats                  show the heartbeats that followed an offline or removal, and their
+                                      effect
           follow                      watch the logs and report new findings
           trace                       show the log lines of all nodes about one instance, service, client or
                                       minute
@@ -43,8 +48,7 @@ struct HelpTests {
           fleet                       show which of many clusters need attention, worst first
           mcp                         answer an AI assistant about the logs in these directories
           patterns list               list the known log patterns
-          patterns show               show one pattern: its expression, meaning, source in Nacos, and
-                                      samples
+          patterns show               show one pattern: its expression, meaning, source and samples
           patterns check              test the built-in patterns and your own against their samples
           rules list                  list the rules and the other kinds of problem
           rules show                  explain a rule and its limits, or any name in [brackets]
@@ -90,16 +94,19 @@ struct HelpTests {
               --root DIR              look for the logs in this directory
 
         Filters:
-              --about WHAT            only one service, IP, ip:port, application or client id; for analyze
-                                      also a node, for events also a minute
+              --about WHAT            only one service, IP, ip:port, application or client id; for analyze,
+                                      sync and heartbeats also a node, for events also a minute
               --service NAME          only the instances of this service: NAME or GROUP@@NAME
               --incident N            only the incident with this number
-              --all                   all tasks and incidents, without evidence; for status, all instances
+              --all                   all tasks and incidents, without evidence; for status, sync and
+                                      heartbeats, all rows
+              --over DURATION         list each change that takes longer to reach a node: 1s, 500ms (default
+                                      of sync: what is normal for the version)
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),
                                       2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday
               --until TIME            stop at TIME
               --node NODE             only the events of this node; may be repeated
-              --only RULE             run only this rule; may be repeated
+              --only RULE             show only the findings of this rule, of any severity; may be repeated
               --skip RULE             skip this rule; may be repeated
               --known FILE            known issues, which are listed separately and raise no alerts: a YAML
                                       list with the keys rule, about, until, because
@@ -242,10 +249,12 @@ struct HelpTests {
                                       repeated
 
         Filters:
+              --over DURATION         list each change that takes longer to reach a node: 1s, 500ms (default
+                                      of sync: what is normal for the version)
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),
                                       2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday
               --until TIME            stop at TIME
-              --only RULE             run only this rule; may be repeated
+              --only RULE             show only the findings of this rule, of any severity; may be repeated
               --skip RULE             skip this rule; may be repeated
               --known FILE            known issues, which are listed separately and raise no alerts: a YAML
                                       list with the keys rule, about, until, because

@@ -27,7 +27,7 @@ struct UsageTests {
     ("logs --state d", "option '--state' works only with 'follow'"),
     (
       "rules list -o f",
-      "option '-o' works only with 'analyze', 'status', 'follow', 'trace', 'events', 'collect', 'verify', 'diff' and 'fleet'"
+      "option '-o' works only with 'analyze', 'status', 'sync', 'heartbeats', 'follow', 'trace', 'events', 'collect', 'verify', 'diff' and 'fleet'"
     ),
     (
       "trace x logs --fail-on never",

@@ -102,7 +102,7 @@ struct AssistantTests {
     #expect(answers[0]["id"]?.string == "a" && answers[1]["id"]?.integer == 2)
     #expect(answers[0]["result"]?["protocolVersion"]?.string == "2025-06-18")
     let tools = answers[1]["result"]?["tools"]?.elements.map { $0["name"]?.string }
-    #expect(tools == ["analyze", "trace", "status", "explain"])
+    #expect(tools == ["analyze", "trace", "status", "sync", "heartbeats", "explain"])
     #expect(answers[2...].map { $0["error"]?["code"]?.integer } == [-32601, -32700, -32602])
   }
 

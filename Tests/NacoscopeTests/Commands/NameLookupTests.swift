@@ -44,12 +44,14 @@ struct NameLookupTests {
     #expect(try last.out == ToolRunner.run(["trace", "10.0.4.1", Self.logs]).out)
   }
 
-  @Test("a mistyped service gets a suggestion", arguments: ["analyze", "status", "trace"])
+  @Test(
+    "a mistyped service gets a suggestion",
+    arguments: ["analyze", "status", "sync", "heartbeats", "trace"])
   func mistyped(_ command: String) throws {
     let result = try ToolRunner.run([command, Self.logs, "Ctu-0"])
     #expect(result.err.contains("Similar names: cut-0"), "\(result.err)")
     #expect(result.status == (command == "trace" ? 0 : 2))
-    #expect(result.out.isEmpty == (command == "analyze"))
+    #expect(result.out.isEmpty == !["status", "trace"].contains(command))
   }
 
   @Test("a host without a port gets the spelling of its address") func host() throws {

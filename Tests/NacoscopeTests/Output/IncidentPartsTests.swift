@@ -57,7 +57,7 @@ struct IncidentPartsTests {
   private static let facts: [String: [String]] = [
     "offline-one-node-behind": [
       "10.0.4.1:8080 on node3 for 57 s in all 10.77.0.104", "only from the Raft leader",
-      "Ruled out: the 23 heartbeats",
+      "Ruled out: the 14 heartbeats",
       "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
       "07:13:54 node3 lists 10.0.4.1:8080 again, without its offline state",
       "Ask the user at 10.77.0.101", "test its ports from another node",

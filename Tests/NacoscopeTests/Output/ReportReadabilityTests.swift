@@ -29,13 +29,15 @@ struct ReportReadabilityTests {
   }
 
   @Test(
-    "an incident has at most 60 lines, and no rule id, raw line or repeated sentence",
+    "an incident has at most 60 lines besides its worst rows, and no rule id, raw line or repeated sentence",
     arguments: Fixture.all, Language.allCases)
   func concise(_ fixture: Fixture, _ language: Language) throws {
     let text = try body(fixture, language)
     let lines = text.components(separatedBy: "\n").dropLast()
     let incidents = lines.count { $0.hasSuffix(language == .en ? "## Summary" : "## 摘要") }
-    #expect(lines.count <= (incidents == 0 ? 20 : 60 * incidents))
+    // A table of worst rows has a lead, a head and up to three rows, with two empty lines.
+    let worstRows = 8 * lines.count { $0.contains(/`nacoscope (sync|heartbeats)`/) }
+    #expect(lines.count <= (incidents == 0 ? 20 : 60 * incidents + worstRows))
     #expect(Rule.allCases.map(\.rawValue).filter { text.contains($0) } == [])
     #expect(!text.contains(/:\d\d[.,]\d{3}\b/), "milliseconds")
     let rawEnds = fixture.report.evidence.all.map {

@@ -2,8 +2,8 @@
 
 from . import (
     agreement, api, episodes, failed_calls, field, generated, guesses, habits, harm, kept,
-    kubernetes, messages, outside, pager, parts, present_state, releases, replay, report,
-    same_answer, short_answer, stepped_replay, traps, unhealthy, without,
+    kubernetes, messages, outside, pager, parts, present_state, questions, releases, replay,
+    report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
@@ -20,6 +20,7 @@ SCORERS: dict[str, Scorer] = {
     "same-answer": same_answer.score,
     "agreement": agreement.score,
     "harm": harm.score,
+    "questions": questions.score,
     "pager": pager.score,
     "messages": messages.score,
     "episodes": episodes.score,

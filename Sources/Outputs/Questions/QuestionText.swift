@@ -1,0 +1,64 @@
+import Primitives
+
+/// Renders the answer of `sync` or `heartbeats` as plain text.
+struct QuestionText {
+  private let writer: TextWriter
+  private let words: Localizer
+
+  init(_ wording: Wording) {
+    writer = TextWriter(wording.options)
+    words = wording.words
+  }
+
+  func text(_ document: QuestionDocument) -> String {
+    let headline: RichText =
+      switch document.outcome {
+      case .clear: .toned("✓ " + .strong(document.summary), .shown)
+      case .found: .toned("● " + .strong(document.summary), .critical)
+      case .incomplete, .unknown: .toned("● " + .strong(document.summary), .warning)
+      }
+    let scope = RichText.toned([document.title, document.scope].joined(separator: " · "), .faint)
+    let head = ([headline, scope] + document.caveats).flatMap { writer.wrapped($0) }
+    return ([head] + document.parts.map(lines)).filter { !$0.isEmpty }
+      .map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
+  }
+
+  private func lines(_ part: QuestionDocument.Part) -> [String] {
+    switch part {
+    case .paragraph(let text): writer.wrapped(text)
+    case .table(let table): lines(table)
+    case .chart(let lines): writer.wraps ? lines.map { writer.line($0) } : []
+    }
+  }
+
+  /// Aligns the columns that fit the terminal; the others follow each row with their headings.
+  private func lines(_ table: Table) -> [String] {
+    let head = table.head.map { RichText.toned(RichText(own: $0.plainText.uppercased()), .faint) }
+    let widths = head.indices.map { column in
+      table.rows.reduce(width(of: head[column])) { max($0, width(of: $1[column])) }
+    }
+    var count = widths.count
+    while writer.wraps, count > 1, widths.prefix(count).reduce(2 * (count - 1), +) > writer.width {
+      count -= 1
+    }
+    func aligned(_ row: [RichText]) -> String {
+      let cells = zip(row.prefix(count), widths).map { cell, columnWidth in
+        writer.line(cell) + String(repeating: " ", count: columnWidth + 2 - width(of: cell))
+      }
+      return String(cells.joined().reversed().drop { $0 == " " }.reversed())
+    }
+    return [aligned(head)]
+      + table.rows.flatMap { row in
+        let rest = zip(table.head, row).dropFirst(count).filter { !$1.isEmpty }
+          .map { heading, cell in .toned(heading + words.colon, .faint) + cell }
+        return [aligned(row)]
+          + rest.packed("  ", width: writer.width - 4).flatMap {
+            writer.wrapped($0, prefix: "    ")
+          }
+      }
+  }
+
+  private func width(of cell: RichText) -> Int {
+    TextColumns.width(Escaping.terminal(cell.plainText))
+  }
+}

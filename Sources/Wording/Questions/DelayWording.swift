@@ -1,0 +1,77 @@
+import Primitives
+
+/// Words single changes that reached a node late or never.
+package struct DelayWording: SectionBuilder {
+  package let wording: Wording
+
+  package init(wording: Wording) { self.wording = wording }
+
+  /// A sentence such as "The offline of `10.0.4.1:8080` (`orders`) at 17:20:14 reached node2 after 70 s: …".
+  package func line(_ delay: SyncDelays.Delay) -> RichText {
+    let sentence = delay.hasArrived ? WordingDelay.lateLine : WordingDelay.neverLine
+    let time = delay.hasArrived ? figure(delay) : figure(delay.milliseconds)
+    let what = sentence(
+      clock.second(delay.at), delay.change, wording.instanceName(delay.subject), delay.node, time)
+    return wording.asSentence([words(what), why(delay)].joined(separator: words.colon))
+  }
+
+  /// A row for each of these delays, in their order.
+  package func table(_ delays: [SyncDelays.Delay]) -> Table {
+    wording.questionTable([.delay, .at, .change, .instance, .from, .lateOn, .why], delays.map(row))
+  }
+
+  private func row(_ delay: SyncDelays.Delay) -> [RichText] {
+    var time = figure(delay)
+    var reasons = [why(delay)]
+    if !delay.hasArrived {
+      time = .toned(words(WordingDelay.never), .trouble)
+      reasons.append(words(WordingDelay.lacked(time: figure(delay.milliseconds))))
+    }
+    return [
+      time, clock.second(delay.at), words(delay.change), wording.instanceCell(delay.subject),
+      delay.origin.map { words($0) } ?? "–", words(delay.node),
+      reasons.joined(separator: words.itemSemicolon),
+    ]
+  }
+
+  /// The number of the incident that the delay belongs to.
+  package func incident(of delay: SyncDelays.Delay) -> Int? {
+    [delay.cause, delay.source].lazy.compactMap(\.self).compactMap { wording.numbers[id: $0] }.first
+  }
+
+  /// The node problem or, without one, what went wrong inside Nacos; nil if the logs show neither.
+  package func cause(of delay: SyncDelays.Delay) -> RichText? {
+    if let problem = facts.nodeProblems.first(where: { $0.id == delay.cause }) {
+      return words.clauses(of: problem.title).first
+    }
+    switch delay.mechanism {
+    // These only repeat that the change was late.
+    case nil, .unknown, .offlineNotReceived, .removalNotReceived, .registrationNotReceived:
+      return nil
+    case let mechanism?: return words(WordingMechanism(mechanism))
+    }
+  }
+
+  private func why(_ delay: SyncDelays.Delay) -> RichText {
+    switch (cause(of: delay), incident(of: delay)) {
+    case (let cause?, let number?): words(WordingQuestion.inIncident(number: number, what: cause))
+    case (let cause?, nil): cause
+    case (nil, let number?): words(WordingQuestion.incident(number: number))
+    case (nil, nil): RichText()
+    }
+  }
+
+  /// The delay, marked if it is only a bound.
+  func figure(_ delay: SyncDelays.Delay) -> RichText {
+    // Requests are logged to the second, so a quick change has no lower bound worth naming.
+    if delay.milliseconds == 0, let most = delay.atMostMs, most > 0 { return "≤ \(figure(most))" }
+    return delay.isBound ? "≥ \(figure(delay.milliseconds))" : figure(delay.milliseconds)
+  }
+
+  /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
+  func figure(_ milliseconds: Int64) -> RichText {
+    let tenths = (milliseconds + 50) / 100
+    guard milliseconds >= 100, tenths < 100 else { return words(RoundedDuration(milliseconds)) }
+    return words(WordingSync.seconds(number: "\(tenths / 10).\(tenths % 10)" as RichText))
+  }
+}

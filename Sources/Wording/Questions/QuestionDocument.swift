@@ -1,0 +1,86 @@
+import Primitives
+
+/// The answer of `sync` or `heartbeats` for people, in no particular format.
+package struct QuestionDocument {
+  package enum Part {
+    case paragraph(RichText)
+    case table(Table)
+    /// Lines that only a terminal shows.
+    case chart([RichText])
+  }
+
+  /// The number of rows of a table without `--all`.
+  static let maxRows = 10
+
+  package let title: RichText
+  package let outcome: QuestionOutcome
+  package let summary: RichText
+  /// The nodes and the time that the answer covers.
+  package let scope: RichText
+  package let caveats: [RichText]
+  package var parts: [Part] = []
+
+  init(
+    _ title: WordingQuestionHeading, _ outcome: QuestionOutcome, summary: RichText,
+    caveats: [RichText], _ wording: Wording
+  ) {
+    self.title = wording.words(title)
+    self.outcome = outcome
+    self.summary = summary
+    self.caveats = caveats
+    scope = wording.questionScope
+  }
+
+  /// Appends a table unless it is empty, and a note if it has fewer than `total` rows.
+  mutating func append(_ table: Table, of total: Int, _ words: Localizer) {
+    guard !table.rows.isEmpty else { return }
+    parts.append(.table(table))
+    let rest = total - table.rows.count
+    if rest > 0 { parts.append(.paragraph(words(WordingQuestion.moreRows(count: rest)))) }
+  }
+}
+
+extension Wording {
+  var questionRowLimit: Int { options.showsAll ? .max : QuestionDocument.maxRows }
+
+  fileprivate var questionScope: RichText {
+    var parts: [RichText] = []
+    if facts.input.logs != .applications, !facts.nodes.isEmpty {
+      let versions = Set(facts.nodes.compactMap { $0.version?.value }).sorted()
+      let nodes = words(WordingAnswer.nodes(count: facts.nodes.count))
+      parts.append([nodes, list(versions)].joined(separator: " "))
+    }
+    let from = [facts.span.from, facts.selectedSpan.from].compactMap(\.self).max()
+    let to = [facts.span.to, facts.selectedSpan.to].compactMap(\.self).min()
+    if let from, let to, clock.isKnown(from) {
+      parts.append([clock.minutes(from, to), clock.zone ?? ""].joined(separator: " "))
+    }
+    return parts.joined(separator: " · ")
+  }
+
+  /// Sentences about the filters, and about what the input lacks.
+  func caveats(_ coverage: QuestionCoverage) -> [RichText] {
+    var notes = ScopeNotes(self).sentences()
+    if coverage.servers.isEmpty { return notes + [words(WordingQuestion.noServerLog)] }
+    if facts.unreadMemberCount > 0 {
+      notes.append(words(WordingScope.unreadMembers(count: facts.unreadMemberCount)))
+    }
+    if !coverage.nodesWithoutAccessLog.isEmpty {
+      notes.append(
+        words(WordingQuestion.noAccessLog(nodes: NameList(coverage.nodesWithoutAccessLog))))
+    }
+    if facts.input.logs == .requests { notes.append(words(WordingQuestion.onlyAccessLogs)) }
+    if coverage.isTruncated { notes.append(words(WordingQuestion.truncated)) }
+    return notes
+  }
+
+  func questionTable(_ headings: [WordingQuestionHeading], _ rows: [[RichText]]) -> Table {
+    Table(head: headings.map { words($0) }, rows: rows)
+  }
+
+  /// The instance for a table cell: its address and service, as far as they are known.
+  func instanceCell(_ subject: Facts.Subject) -> RichText {
+    guard subject.ip == nil, subject.service != nil else { return self.subject(subject.short) }
+    return "? (\(self.subject(subject.serviceOnly)))"
+  }
+}

@@ -1,0 +1,89 @@
+import Primitives
+
+/// Words the delays of all changes: the summary, the table of nodes and the worst rows.
+package struct SyncWording {
+  private let delays: SyncDelays
+  private let wording: Wording
+  private var words: Localizer { wording.words }
+  private var delayWording: DelayWording { DelayWording(wording) }
+
+  package init(_ delays: SyncDelays, _ wording: Wording) {
+    self.delays = delays
+    self.wording = wording
+  }
+
+  /// "14 of 1017 changes reached a node over 4 s late. The usual delay is 1.1 s."
+  package var summary: RichText {
+    var sentences = [words(verdict)]
+    if let usual = delays.usual {
+      sentences.append(words(WordingDelay.usual(time: delayWording.figure(usual))))
+    }
+    return sentences.joined(separator: words.gap)
+  }
+
+  private var verdict: WordingDelay {
+    let changes = WordingDelay.changes(count: delays.changeCount)
+    let count = delays.lateChangeCount
+    return switch delays.outcome {
+    case .unknown: .nothingMeasured
+    case .clear: .noneLate(changes: changes, limit: limit)
+    case .incomplete: .noneLateInPart(changes: changes, limit: limit)
+    case .found where delays.never.isEmpty: .late(changes: changes, count: count, limit: limit)
+    case .found where delays.late.isEmpty: .onlyNever(changes: changes, count: count)
+    case .found: .lateOrNever(changes: changes, count: count, limit: limit)
+    }
+  }
+
+  /// The threshold, which is not rounded because the user may have typed it.
+  private var limit: WordingSync {
+    let milliseconds = delays.thresholdMs
+    let second = CivilCalendar.second
+    if milliseconds.isMultiple(of: second) { return .seconds(number: milliseconds / second) }
+    guard milliseconds > second else { return .milliseconds(number: milliseconds) }
+    return .seconds(number: RichText(own: String(Double(milliseconds) / Double(second))))
+  }
+
+  /// Sentences about the filters, and about what could not be measured.
+  package var caveats: [RichText] {
+    var notes = wording.caveats(delays.coverage)
+    if delays.outcome == .unknown, !delays.coverage.servers.isEmpty {
+      notes.append(words(WordingDelay.needs))
+    }
+    if !delays.unmeasuredNodes.isEmpty {
+      notes.append(words(WordingDelay.unmeasuredNodes(nodes: NameList(delays.unmeasuredNodes))))
+    } else if delays.unmeasuredCount > 0 {
+      notes.append(words(WordingDelay.unmeasured(count: delays.unmeasuredCount)))
+    }
+    return notes
+  }
+
+  package var nodeTable: Table {
+    let rows = delays.nodes.map { node -> [RichText] in
+      let figures = [50, 99, 100].map { percent -> RichText in
+        node.percentile(percent).map { delayWording.figure($0) } ?? "–"
+      }
+      return [words(node.node), "\(node.changeCount)"] + figures + ["\(node.neverCount)"]
+    }
+    return wording.questionTable([.node, .changes, .median, .percentile, .slowest, .never], rows)
+  }
+
+  /// At most `limit` rows, of which those that never arrived come first but leave half to the late ones.
+  private func worst(limit: Int) -> [SyncDelays.Delay] {
+    let never = delays.never.prefix(limit - min(delays.late.count, limit / 2))
+    return Array(never) + delays.late.prefix(limit - never.count)
+  }
+
+  package var document: QuestionDocument {
+    var document = QuestionDocument(
+      .sync, delays.outcome, summary: summary, caveats: caveats, wording)
+    document.append(nodeTable, of: delays.nodes.count, words)
+    if let chart = DelayChart(delays, wording) { document.parts.append(.chart(chart.lines)) }
+    let rows = worst(limit: wording.questionRowLimit)
+    document.append(delayWording.table(rows), of: delays.never.count + delays.late.count, words)
+    let figures = rows + delays.nodes.flatMap { [50, 99, 100].compactMap($0.percentile) }
+    if figures.contains(where: { $0.hasArrived && $0.isBound && $0.milliseconds > 0 }) {
+      document.parts.append(.paragraph(words(WordingDelay.bounds)))
+    }
+    return document
+  }
+}
