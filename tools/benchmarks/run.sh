@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the optimised program and prints its speed and memory as markdown tables. See docs/benchmarks.md.
+# Builds the optimised program and prints its speed and memory as markdown tables. See docs/contributing/benchmarks.md.
 #
 #   tools/benchmarks/run.sh           prints the tables of that page
 #   tools/benchmarks/run.sh --write   also updates the page
@@ -19,7 +19,7 @@ write=()
 all=false
 for word in "$@"; do
   case $word in
-    --write) write=(--write docs/benchmarks.md) ;;
+    --write) write=(--write docs/contributing/benchmarks.md) ;;
     --all) all=true ;;
     *) echo "usage: $0 [--write] [--all]" >&2; exit 2 ;;
   esac

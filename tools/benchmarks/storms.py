@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures the short answer on an error storm, an application's log and many operations, beside ripgrep.
 
-    storms.py [--tool .build/release/nacoscope] [--baseline OTHER_BUILD] [--megabytes 200] [--write docs/benchmarks.md]
+    storms.py [--tool .build/release/nacoscope] [--baseline OTHER_BUILD] [--megabytes 200] [--write docs/contributing/benchmarks.md]
     storms.py --corpus DIR [--corpus DIR …] [--baseline OTHER_BUILD]
     storms.py --generate DIR [--megabytes 200]
 
