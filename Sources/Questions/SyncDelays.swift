@@ -18,18 +18,25 @@ package struct SyncDelays {
     package let origin: InputText?
     package let node: InputText
     /// The least that the delay can have been; for a change that never arrived, the time for which the node lacked it.
-    package let milliseconds: Int64
+    package fileprivate(set) var milliseconds: Int64
     /// The most that it can have been; nil if the logs give no upper bound.
-    package let atMostMs: Int64?
+    package fileprivate(set) var atMostMs: Int64?
     package let hasArrived: Bool
     /// The id of the node problem that explains it, and what went wrong inside Nacos.
     package fileprivate(set) var cause: String?
     package fileprivate(set) var mechanism: Facts.WrongListing.Mechanism?
     /// The id of its request or finding, by which `IncidentNumbers` knows its incident.
     package fileprivate(set) var source: String?
+    /// The time for which the node was down meanwhile, which is no part of the delay.
+    fileprivate var downMs: Int64 = 0
+
+    /// When the change arrived, or was last seen to be missing.
+    package var end: Int64 { at + downMs + milliseconds }
 
     /// True if the logs give only bounds that are too far apart to name one time.
     package var isBound: Bool { atMostMs.map { $0 - milliseconds > Tolerance.sameRequest } ?? true }
+
+    fileprivate var isAllDowntime: Bool { downMs > 0 && milliseconds == 0 }
 
     /// Identifies the change, whichever node it reached.
     fileprivate var changeKey: ChangeKey { ChangeKey(change: change, subject: subject, at: at) }
@@ -106,9 +113,10 @@ package struct SyncDelays {
       overMs ?? facts.lateLimitMs
       ?? Tolerance(isV1: facts.scope.writers.contains(where: \.isV1)).late
     let requests = RequestTimes(facts)
+    let outages = facts.nodeProblems.filter { $0.kind == .down }
     let all =
       (facts.requestDelays(requests) + facts.unrequestedDelays(requests) + facts.registrationDelays)
-      .filter { isSelected($0.node) }
+      .filter { isSelected($0.node) }.map { $0.excluding(outages) }
     coverage = QuestionCoverage(facts)
     unmeasuredNodes = coverage.servers.filter(isSelected).filter { node in
       all.contains { $0.origin != node } && !all.contains { $0.node == node }
@@ -118,7 +126,7 @@ package struct SyncDelays {
         && operation.effects.contains { isSelected($0.node) && $0.state == .notEvaluable }
     }
     let arrived = all.filter(\.hasArrived).sorted(on: \.milliseconds, by: <)
-    let missed = all.filter { !$0.hasArrived }
+    let missed = all.filter { !$0.hasArrived && !$0.isAllDowntime }
     thresholdMs = threshold
     never = missed.worstFirst
     late = arrived.filter { $0.milliseconds > threshold }.worstFirst
@@ -178,6 +186,19 @@ extension Facts {
 }
 
 extension SyncDelays.Delay {
+  /// A node that is down lists nothing, so it is not behind.
+  fileprivate func excluding(_ outages: [Facts.NodeProblem]) -> Self {
+    var delay = self
+    for outage in outages where outage.nodes.contains(node) {
+      let until = outage.isOver ? min(end, outage.interval.upperBound) : end
+      delay.downMs += max(0, until - max(at, outage.interval.start))
+    }
+    delay.downMs = min(delay.downMs, milliseconds)
+    delay.milliseconds -= delay.downMs
+    delay.atMostMs? -= delay.downMs
+    return delay
+  }
+
   /// Nil if the logs do not show when the node applied the request, or if it had nothing to apply.
   fileprivate init?(
     _ effect: Facts.NodeEffect, of operation: Facts.Operation, listedAs row: Facts.WrongListing?,

@@ -98,8 +98,3 @@ package struct LateChangeFeed {
     return [(.foldedLateChanges(counts), counts.interval.end)]
   }
 }
-
-extension SyncDelays.Delay {
-  /// When the change arrived, or was last seen to be missing.
-  fileprivate var end: Int64 { at + milliseconds }
-}

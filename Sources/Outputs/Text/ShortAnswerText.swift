@@ -73,9 +73,9 @@ package struct ShortAnswerText {
     }
     limits.namesAllTasks = true
     lines += body(answer, limits)
-    if !answer.flags.isEmpty { lines += limits.gap + wrapped(answer.flags) }
     lines += section(answer.askedFindings, wording.options.showsAll ? .unlimited : DisplayLimits())
     if !answer.incidentLines.isEmpty { lines += limits.gap + incidentList(answer.incidentLines) }
+    if !answer.flags.isEmpty { lines += limits.gap + wrapped(answer.flags) }
     lines += wrapped(exitNote.map { .toned($0, .faint) })
     return lines.map { $0 + "\n" }.joined()
   }
