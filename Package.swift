@@ -81,6 +81,9 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
   .testTarget(name: name, dependencies: dependencies, swiftSettings: releaseSettings(unoptimised))
 }
 
+// SwiftPM rebuilds a module only when a direct dependency changes, so each user of `Outputs` lists what that re-exports.
+let wording: [Target.Dependency] = ["Diagnosis", "Questions", "Live", "Documents", "Wording"]
+
 let package = Package(
   name: "nacoscope",
   products: [.executable(name: "nacoscope", targets: ["nacoscope"])],
@@ -120,23 +123,22 @@ let package = Package(
     module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis", "Questions"]),
     module("Documents", ["Primitives"]),
     module("Wording", ["Primitives", "Diagnosis", "Questions", "Live", "Documents"]),
-    module("Outputs", ["Primitives", "Input", "Explaining", "JSON", "Wording"]),
-    module("Export", ["Primitives", "Analysis", "Outputs", "CSQLite"]),
-    module("Alerts", ["Primitives", "Input", "Outputs"]),
+    module("Outputs", ["Primitives", "Input", "Explaining", "JSON"] + wording),
+    module("Export", ["Primitives", "Analysis", "Outputs", "CSQLite"] + wording),
+    module("Alerts", ["Primitives", "Input", "Outputs"] + wording),
     module(
       "Pipeline",
       [
         "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "JSON",
         "Outputs", "Export",
-      ]),
+      ] + wording),
     module("Arguments", ["Primitives"]),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
         "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export",
-        "Alerts",
-        "Pipeline", "Arguments",
-      ],
+        "Alerts", "Pipeline", "Arguments",
+      ] + wording,
       swiftSettings: releaseSettings(unprofiledFlags),
       linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
         + compressionLibraries),
@@ -172,27 +174,27 @@ let package = Package(
     tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors", "Diagnosis"]),
     tests(
       "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
-    tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"]),
+    tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"] + wording),
     tests(
-      "AlertsTests", ["Primitives", "Input", "Detectors", "JSON", "Diagnosis", "Outputs", "Alerts"]),
+      "AlertsTests", ["Primitives", "Input", "Detectors", "JSON", "Outputs", "Alerts"] + wording),
     tests(
       "OutputsTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
-        "EmbeddedPatterns", "JSON", "Diagnosis", "Live", "Documents", "Wording", "Outputs",
-      ]),
+        "EmbeddedPatterns", "JSON", "Outputs",
+      ] + wording),
     tests(
       "ArgumentsTests",
       [
-        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Diagnosis",
-        "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
-      ]),
+        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Outputs",
+        "Export", "Pipeline", "Arguments", "nacoscope",
+      ] + wording),
     tests(
       "NacoscopeTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "JSON",
-        "Diagnosis", "Wording", "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
-      ]),
+        "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
+      ] + wording),
   ]
 )
 
