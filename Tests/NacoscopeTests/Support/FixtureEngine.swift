@@ -16,7 +16,8 @@ final class FixtureEngine: PipelineEngine {
       options.sources.allSatisfy({ $0.location.hasPrefix(Fixture.root.path + "/") })
     else { return try analyze() }
     let listsAllCauses = options.outputs.contains { $0.kind == .reportData }
-    let parts = [listsAllCauses, options.outputs.contains { $0.format == .metrics }]
+    let countsInstances = options.outputs.contains { $0.format == .metrics }
+    let parts = [listsAllCauses, countsInstances, options.question != nil]
     let key = "\(options.sources.map(\.typed)) \(options.status?.query as Any) \(parts)"
     return try FixtureReports.report(key, analyze: analyze)
   }
