@@ -15,6 +15,7 @@ RunWords:
     en: 'No report was written. ''nacoscope status SOURCE --all'' lists the instances; ''nacoscope trace SOURCE WHAT'' searches all log lines.'
     zh: '未写出报告。''nacoscope status SOURCE --all'' 列出所有实例；''nacoscope trace SOURCE WHAT'' 在所有日志行中查找。'
   fullReport: {en: "\nFull report: add -o report.html or --format txt", zh: "\n完整报告：加上 -o report.html 或 --format txt"}
+  leftUnchanged: {en: 'nothing was read, so {file} was left unchanged', zh: '未读取到任何内容，{file} 保持不变'}
   logRead:
     en: '{node} {log}: {files} files, {bytes} bytes, {records} records, {matched} matched, {known} known, {unmatched} unmatched'
     zh: '{node} {log}：{files} 个文件，{bytes} 字节，{records} 条记录，{matched} 条匹配，{known} 条已知，{unmatched} 条未识别'

@@ -17,7 +17,7 @@ Facts.UnresolvedIssue.Situation:
     en: '{subject} may still be online: the request to {node} failed ({status}), and the logs do not show its state.'
     zh: '{subject} 可能仍在线：发往 {node} 的请求失败（{status}），日志无法说明其当前状态。'
   unknown:
-    en: '{subject} may still be online on {nodes}: it was online after the request to {node}, and later lines do not show its state.'
+    en: '{subject} may still be online on {nodes}. It was online after the request to {node}, and later lines do not show its state.'
     zh: '{subject} 在{nodes}上可能仍在线：经 {node} 操作后它曾在线，之后的日志无法说明其状态。'
   click:
     en: 'A click in the console of {node} failed ({status}). The log does not name the instance.'
@@ -53,7 +53,7 @@ Facts.UnresolvedIssue.Situation:
     en: '{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.'
     zh: '{subject} 可能仍在线：经 {node} 的删除返回 200，但没有删除任何实例。HTTP DELETE 无法删除 gRPC 客户端的实例。'
   changeNotSeen:
-    en: '{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.'
+    en: '{subject} may still be online on {nodes}. The request to {node} succeeded, but the logs of {nodes} do not show the change.'
     zh: '{subject} 在 {nodes} 上可能仍在线：经 {node} 的请求已成功，但 {nodes} 的日志中没有该变更。'
   clickNotApplied:
     en: 'An instance of {service} is still online on {nodes}, which {nodes|has|have} not applied its offline. The log does not name the instance.'
@@ -62,13 +62,13 @@ Facts.UnresolvedIssue.Situation:
     en: 'An instance of {service} was taken offline, but the logs of {nodes} do not show the change.'
     zh: '{service} 的一个实例已下线，但 {nodes} 的日志中没有该变更。'
   updated:
-    en: '{subject} was offline and is online again on {nodes}: {who} changed another field, such as its weight, and left out enabled, which defaults to true.'
+    en: '{subject} was offline and is online again on {nodes}. {who} changed another field, such as its weight, and left out enabled, which defaults to true.'
     zh: '{subject} 原已下线，在{nodes}上重新上线：{who} 修改了它的其他属性（如权重），请求没有带 enabled，其默认值为 true。'
   otherCluster:
     en: '{subject} is still online on {nodes}: the offline through {node} did not name its Nacos cluster.'
     zh: '{subject} 在{nodes}上仍然在线：经 {node} 的下线请求没有指定它所在的 Nacos 集群。'
   twin:
-    en: '{subject} is still listed on {nodes}: it was registered as both a persistent and an ephemeral instance, and the request through {node} changed only one.'
+    en: '{subject} is still listed on {nodes}. It was registered as both a persistent and an ephemeral instance, and the request through {node} changed only one.'
     zh: '{subject} 仍在{nodes}的列表中：它同时注册为持久实例和临时实例，而经 {node} 的请求只作用于其中一个。'
   otherKind:
     en: '{subject} is still registered on {nodes}: the removal through {node} did not match it. One is ephemeral, the other is persistent.'
@@ -86,7 +86,7 @@ Facts.UnresolvedIssue.Situation:
     en: '{subject} was deleted through {node} but is online again on {nodes}: its client still runs and registered it again.'
     zh: '{subject} 经 {node} 删除后在{nodes}上重新上线：其客户端仍在运行，又发起了注册。'
   registeredAgain:
-    en: '{subject} was taken offline through {node} but is online again on {nodes}: its client registered it again, and the offline state was lost.'
+    en: '{subject} was taken offline through {node} but is online again on {nodes}. Its client registered it again, and the offline state was lost.'
     zh: '{subject} 经 {node} 下线后在{nodes}上重新上线：其客户端重新注册，下线状态已丢失。'
   takenOffline:
     en: '{service} has no instance online: {hidden} {hidden|is|are} registered but offline.'

@@ -1,5 +1,6 @@
 # Texts for node problems. `NodeProblemWording` fills the placeholders.
 # An entry that is named after a `NodeCause` is its default. `ongoing` is the title while the problem lasts.
+# `afterwards` replaces the advice once it is over.
 # `many` is the title when many nodes had the same problem; for links, {count} is the number of node pairs.
 
 cutOff:
@@ -20,6 +21,7 @@ inboundBlocked:
     - {en: 'Check the firewall and the network for connections to {nodes}.', zh: '请检查通往 {nodes} 的防火墙规则和网络。'}
   many: cutOff
   manyAdvice: cutOff
+  afterwards: {en: 'Find out which firewall rule, security group or route blocked connections of {nodes}.', zh: '请查明是哪条防火墙规则、安全组或路由阻断了 {nodes} 的连接。'}
 cutOffByAnswers:
   title: inboundBlocked
   ongoing: cutOff
@@ -51,6 +53,7 @@ link:
     - {en: 'Check the network between {nodes}.', zh: '请检查 {nodes} 之间的网络。'}
   many: {en: '{count} pairs of nodes could not reach each other', zh: '{count} 对节点之间的网络不通'}
   manyAdvice: {en: 'Check the network between them, and whether they were overloaded.', zh: '请检查这些节点之间的网络，以及它们是否过载。'}
+  afterwards: {en: 'Find out why the network between {nodes} failed.', zh: '请查明 {nodes} 之间的网络为何中断。'}
 allLinks:
   title: {en: 'All nodes lost each other at once', zh: '所有节点同时互相失联'}
   text: {en: 'For {time} no node reached any other, and all kept running.', zh: '{time} 内各节点互相不可达，但都在运行。'}
@@ -82,7 +85,7 @@ slowAndFelt:
 logHole:
   title: {en: '{nodes} did not write all its logs', zh: '{nodes} 的日志没有写全'}
   text:
-    en: '{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.'
+    en: '{nodes} was running, but one of its busy logs has no lines for {time}. The disk was full, or a file was lost. Its other logs may also lack lines from that time.'
     zh: '{nodes} 仍在运行，但一份本应持续写入的日志中断了 {time}：磁盘已满，或有文件丢失。该节点的其他日志也可能缺少这段时间的内容。'
   advice:
     - {en: 'Check the free space on the log disk of {nodes} (df -h).', zh: '请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。'}
@@ -107,6 +110,7 @@ portUnanswered:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: portClosed
   manyAdvice: portClosed
+  afterwards: portClosed
 dataPortClosed:
   title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   ongoing: portClosed
@@ -117,6 +121,7 @@ dataPortClosed:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: portClosed
   manyAdvice: portClosed
+  afterwards: portClosed
 portClosed:
   title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   ongoing: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
@@ -127,6 +132,7 @@ portClosed:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: {en: 'Port {port} was closed between {count} nodes and the other nodes', zh: '{count} 个节点与其他节点之间的 {port} 端口不通'}
   manyAdvice: {en: 'Keep that port open between all nodes.', zh: '请保持该端口在所有节点之间畅通。'}
+  afterwards: {en: 'Keep port {port} open between all nodes, and find the firewall or network change that closed it.', zh: '请保持所有节点之间的 {port} 端口放通，并查明是哪次防火墙或网络变更阻断了它。'}
 raftPortOrCut:
   title: {en: '{nodes} gets no raft messages: its port {port} is closed, or it is cut off', zh: '{nodes} 收不到 Raft 消息：其 {port} 端口不通，或与其他节点的网络中断'}
   text:
@@ -136,6 +142,7 @@ raftPortOrCut:
     - {en: 'Test the ports of {nodes} from another node (nc -vz). If only {port} fails, open it; if all do, find out why the network failed.', zh: '请从其他节点测试 {nodes} 的各端口（nc -vz）。若只有 {port} 不通，请放通它；若都不通，请排查网络。'}
   many: {en: '{count} nodes got no raft messages', zh: '{count} 个节点收不到 Raft 消息'}
   manyAdvice: {en: 'Test the ports between the nodes.', zh: '请测试各节点之间的端口。'}
+  afterwards: cutOffOrPort
 portPartlyRecovered:
   title: {en: 'Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered', zh: '{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}
   text:
@@ -272,6 +279,7 @@ cutOffOrPort:
       zh: '请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。'
   many: cutOff
   manyAdvice: cutOff
+  afterwards: {en: 'Find out whether the network of {nodes} failed, or a firewall closed only port {port}.', zh: '请查明是 {nodes} 的网络中断，还是防火墙只阻断了 {port} 端口。'}
 missedByPeers:
   title:
     en: '{others} could not reach {nodes}'
@@ -326,7 +334,7 @@ outsideRaft:
     zh: '{nodes} 曾不在自己的 Raft 组中'
   ongoing: {en: '{nodes} is not in its raft groups', zh: '{nodes} 不在自己的 Raft 组中'}
   text:
-    en: 'It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.'
+    en: 'It is a member of the cluster, but the groups consist of the other nodes only. That happens after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.'
     zh: '它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。'
   advice:
     - en: 'Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.'
@@ -521,6 +529,9 @@ heapFull:
       zh: '请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。'
   many: {en: 'The heaps of {count} nodes were full', zh: '{count} 个节点的堆已占满'}
   manyAdvice: {en: 'Restart them one at a time, with more heap.', zh: '请加大堆，并逐个重启这些节点。'}
+  afterwards:
+    en: 'Give {nodes} more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.'
+    zh: '请调大 {nodes} 的堆（容器中为 JVM_XMX，否则为 bin/startup.sh 中的 -Xmx）。若再次占满，可用堆转储查看是什么在增长。'
 outOfMemory:
   title: {en: '{nodes} stalled and ran out of memory', zh: '{nodes} 卡顿并耗尽内存'}
   text:
@@ -529,6 +540,7 @@ outOfMemory:
   advice: heapFull
   many: heapFull
   manyAdvice: heapFull
+  afterwards: heapFull
 outOfFiles:
   title: {en: '{nodes} could not open any more files or connections', zh: '{nodes} 的文件句柄数（含连接）曾达到上限'}
   ongoing: {en: '{nodes} cannot open any more files or connections', zh: '{nodes} 的文件句柄数（含连接）已达上限'}
@@ -540,6 +552,9 @@ outOfFiles:
       zh: '请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。'
   many: {en: '{count} nodes could not open any more files or connections', zh: '{count} 个节点打开的文件或连接达到上限'}
   manyAdvice: {en: 'Raise their limits (ulimit -n, LimitNOFILE).', zh: '请提高这些节点的上限（ulimit -n、LimitNOFILE）。'}
+  afterwards:
+    en: 'Raise the limit of open files on {nodes} (ulimit -n, LimitNOFILE), and look for a client that held many connections.'
+    zh: '请调高 {nodes} 的文件句柄上限（ulimit -n、LimitNOFILE），并排查是否有客户端占用了大量连接。'
 diskFull:
   title: {en: 'The disk of {nodes} was full', zh: '{nodes} 的磁盘曾被写满'}
   ongoing: {en: 'The disk of {nodes} is full', zh: '{nodes} 的磁盘已满'}
@@ -551,6 +566,7 @@ diskFull:
       zh: '请查看 {nodes} 上的空间占用（du -sh logs/* data/*），通常是访问日志。腾出空间后重启该节点。'
   many: {en: 'The disks of {count} nodes were full', zh: '{count} 个节点的磁盘已满'}
   manyAdvice: {en: 'Free some space, then restart them one at a time.', zh: '请腾出空间，再逐个重启这些节点。'}
+  afterwards: {en: 'Alert on the free disk space of {nodes}, and delete its old access logs regularly.', zh: '请为 {nodes} 的磁盘剩余空间配置告警，并定期清理旧的访问日志。'}
 database:
   title: {en: '{nodes} could not reach the database', zh: '{nodes} 曾无法访问数据库'}
   ongoing: {en: '{nodes} cannot reach the database', zh: '{nodes} 无法访问数据库'}
@@ -560,6 +576,7 @@ database:
   advice:
     - en: 'Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.'
       zh: '请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则将无法启动。'
+  afterwards: {en: 'Find out why the database could not be reached.', zh: '请查明数据库为何无法访问。'}
 oldMode:
   title: {en: '{nodes} was in 1.x mode, and listed from its old store', zh: '{nodes} 曾处于 1.x 模式，按旧存储应答'}
   ongoing: {en: '{nodes} is in 1.x mode, and lists from its old store', zh: '{nodes} 处于 1.x 模式，按旧存储应答'}
@@ -571,6 +588,7 @@ oldMode:
       zh: '请关闭双写（不可撤销）：PUT {if <3}{path:switches}{/}?entry=doubleWriteEnabled&value=false。请把 data/ 放在持久卷上，缺少它启动就会进入该模式。'
   many: {en: '{count} nodes were in 1.x mode', zh: '{count} 个节点处于 1.x 模式'}
   manyAdvice: {en: 'Set the switch doubleWriteEnabled to false, which cannot be undone.', zh: '请把开关 doubleWriteEnabled 设为 false（不可撤销）。'}
+  afterwards: {en: 'Keep data/ of each node on a volume, and leave double writing off.', zh: '请把每个节点的 data/ 放在持久卷上，并保持双写关闭。'}
 nameLookup:
   title: {en: '{nodes} could not resolve the names of its peers', zh: '{nodes} 曾无法解析其他节点的主机名'}
   ongoing: {en: '{nodes} cannot resolve the names of its peers', zh: '{nodes} 无法解析其他节点的主机名'}
@@ -582,6 +600,7 @@ nameLookup:
       zh: '请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查该节点的 /etc/resolv.conf 和 DNS 服务器。'
   many: {en: '{count} nodes could not resolve the names of their peers', zh: '{count} 个节点无法解析其他节点的主机名'}
   manyAdvice: {en: 'Check the DNS server.', zh: '请检查 DNS 服务器。'}
+  afterwards: {en: 'Find out why name lookups failed on {nodes} (/etc/resolv.conf, the DNS server).', zh: '请查明 {nodes} 上的主机名解析为何失败（/etc/resolv.conf、DNS 服务器）。'}
 clientsCut:
   title: {en: 'The clients could not reach {nodes}', zh: '客户端曾无法访问 {nodes}'}
   ongoing: {en: 'The clients cannot reach {nodes}', zh: '客户端无法访问 {nodes}'}
@@ -591,11 +610,13 @@ clientsCut:
   advice:
     - en: 'Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.'
       zh: '请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。'
+  afterwards: {en: 'Find the changes to firewalls or load balancers for port {port}.', zh: '请查找涉及 {port} 端口的防火墙或负载均衡器变更。'}
 allClientsCut:
   title: {en: 'The clients could not reach any node', zh: '客户端曾无法访问任何节点'}
   ongoing: {en: 'The clients cannot reach any node', zh: '客户端无法访问任何节点'}
   text: clientsCut
   advice: clientsCut
+  afterwards: clientsCut
 instancesVanished:
   title: {en: '{count} of {detail} instances had vanished from all nodes', zh: '{detail} 个实例中曾有 {count} 个从所有节点上消失'}
   ongoing: {en: '{count} of {detail} instances have vanished from all nodes', zh: '{detail} 个实例中有 {count} 个从所有节点上消失'}
@@ -649,6 +670,7 @@ majorityLost:
   advice:
     - en: 'Keep more than half of the members running, and repeat any offline that failed while they were not.'
       zh: '请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。'
+  afterwards: {en: 'Find out why {nodes} were down together, and keep more than half of the members running.', zh: '请查明 {nodes} 为何同时停机，并始终保持半数以上的成员运行。'}
 split:
   title: {en: '{nodes} were cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
   ongoing: {en: '{nodes} are cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
@@ -658,6 +680,9 @@ split:
   advice:
     - en: 'Check the network between the two groups, such as the link between their zones.'
       zh: '请检查两组节点之间的网络，例如可用区之间的链路。'
+  afterwards:
+    en: 'Find out why the network between {nodes} and the other nodes failed, such as the link between their zones.'
+    zh: '请查明 {nodes} 与其他节点之间的网络（如可用区之间的链路）为何中断。'
 splitWithoutMajority:
   title: {en: 'The cluster was split: {nodes} could not reach {others}', zh: '集群曾分裂：{nodes} 无法访问 {others}'}
   ongoing: {en: 'The cluster is split: {nodes} cannot reach {others}', zh: '集群已分裂：{nodes} 无法访问 {others}'}
@@ -665,6 +690,7 @@ splitWithoutMajority:
     en: 'For {time} the groups kept running, but got no changes of each other. An offline works only in a group that has more than half of all members.'
     zh: '{time} 内各组仍在运行，但收不到对方的变更。只有拥有半数以上成员的一组才能完成下线。'
   advice: split
+  afterwards: split
 splitOrPort:
   title:
     en: '{nodes} were cut off from {others}, or only port {port} was closed'
@@ -676,6 +702,7 @@ splitOrPort:
     en: 'The member reports between the two groups failed. Their alipay-jraft.log decides: in a split, the smaller group also loses its raft leader within half a minute.'
     zh: '两组节点之间的成员上报失败。可由它们的 alipay-jraft.log 判定：若是网络中断，较小的一组还会在半分钟内失去 Raft Leader。'
   advice: cutOffOrPort
+  afterwards: cutOffOrPort
 oneWay:
   title: {en: '{others} could not connect to {nodes}, although it reached them', zh: '{others} 曾无法连接 {nodes}，反向正常'}
   ongoing: {en: '{others} cannot connect to {nodes}, although it reaches them', zh: '{others} 无法连接 {nodes}，反向正常'}
@@ -687,6 +714,7 @@ oneWay:
       zh: '请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。'
   many: cutOff
   manyAdvice: cutOff
+  afterwards: inboundBlocked
 outboundBlocked:
   title: {en: '{nodes} could not connect to {others}, although they reached it', zh: '{nodes} 曾无法连接 {others}，而它们能访问它'}
   ongoing: {en: '{nodes} cannot connect to {others}, although they reach it', zh: '{nodes} 无法连接 {others}，而它们能访问它'}
@@ -698,6 +726,7 @@ outboundBlocked:
       zh: '请检查 {nodes} 的出站规则和路由。'
   many: cutOff
   manyAdvice: cutOff
+  afterwards: inboundBlocked
 lossy:
   title:
     en: 'The network {nodes|of|between} {nodes} was unreliable, and lost messages'
@@ -713,6 +742,9 @@ lossy:
       zh: '请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。'
   many: {en: 'The network of {count} nodes was unreliable', zh: '{count} 个节点的网络不稳定'}
   manyAdvice: {en: 'Measure the packet loss between them (mtr).', zh: '请测量这些节点之间的丢包率（mtr）。'}
+  afterwards:
+    en: 'Find out why the network {nodes|of|between} {nodes} lost messages (interface errors, connection tracking table).'
+    zh: '请查明 {nodes} 的网络为何丢包（网卡错误、连接跟踪表）。'
 slowLink:
   title:
     en: 'The network {nodes|of|between} {nodes} was slow'
@@ -728,6 +760,7 @@ slowLink:
       zh: '请测量 {nodes} 的网络延迟（ping），并检查路由和带宽。'
   many: unreliable
   manyAdvice: unreliable
+  afterwards: {en: 'Find out why the network {nodes|of|between} {nodes} was slow (route, bandwidth).', zh: '请查明 {nodes} 的网络为何变慢（路由、带宽）。'}
 repeatedCuts:
   title:
     en: 'The network {nodes|of|between} {nodes} was cut repeatedly'
@@ -762,6 +795,7 @@ unreliable:
   manyAdvice:
     en: 'Measure the connections between them (mtr).'
     zh: '请测量这些节点之间的连接质量（mtr）。'
+  afterwards: {en: 'Find out why the network {nodes|of|between} {nodes} was unreliable.', zh: '请查明 {nodes} 的网络为何不稳定。'}
 unreliableOrSlow:
   title:
     en: 'The network of {nodes} was unreliable, or the node was slow'
@@ -777,6 +811,7 @@ unreliableOrSlow:
       zh: '请加入 {nodes} 的 {detail}，或测量其连接质量（mtr）和主机负载（vmstat 1）。'
   many: unreliable
   manyAdvice: unreliable
+  afterwards: cutOffOrSlow
 cutOffOrSlow:
   title:
     en: '{nodes} was cut off from {others}, or was too slow to answer'
@@ -792,6 +827,9 @@ cutOffOrSlow:
       zh: '请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。'
   many: pausedOrUnreached
   manyAdvice: pausedOrUnreached
+  afterwards:
+    en: 'Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.'
+    zh: '请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。'
 pausedOrUnreached:
   title:
     en: '{nodes} was paused, or nobody reached it'
@@ -809,6 +847,7 @@ pausedOrUnreached:
   manyAdvice:
     en: 'Add all their logs, or check their hosts and their network.'
     zh: '请加入这些节点的全部日志，或检查其主机和网络。'
+  afterwards: cutOffOrSlow
 oneWayOrPort:
   title: oneWay
   ongoing: oneWay
@@ -818,6 +857,7 @@ oneWayOrPort:
   advice: oneWay
   many: cutOff
   manyAdvice: cutOff
+  afterwards: inboundBlocked
 host:
   title:
     en: '{nodes} were paused together, probably by their host'

@@ -11,7 +11,6 @@ WordingHeading:
   impact: {en: 'Impact', zh: '影响'}
   cause: {en: 'Cause', zh: '原因'}
   actions: {en: 'Actions', zh: '待办事项'}
-  otherActions: {en: 'Actions for the other incidents', zh: '其余故障的待办事项'}
   appendix: {en: 'Appendix', zh: '附录'}
   findings: {en: 'Findings in detail', zh: '问题明细'}
   input: {en: 'Logs and clocks', zh: '日志与时钟'}
@@ -82,6 +81,8 @@ WordingHeading:
   firstLine: {en: 'The first line looks like', zh: '首行形如'}
   unfinished: {en: 'Unfinished', zh: '未完成'}
   notRead: {en: 'What was not read', zh: '未读取的内容'}
+  open: {en: 'Still open', zh: '尚未解决'}
+  event: {en: 'Event', zh: '事件'}
 
 # The frame of the incident report.
 WordingReport:
@@ -111,7 +112,6 @@ WordingReport:
   someChapters:
     en: '{count|One has|The worst have} a chapter below; `--incident N` gives any other.'
     zh: '下文按危害从大到小详述其中 {count} 起，其余可用 `--incident N` 查看。'
-  outsideIncidents: {en: 'Tasks outside these incidents', zh: '故障之外的待办事项'}
   awaitsCheck: {en: 'a check remains', zh: '尚有事项待确认'}
   moreInAppendix:
     en: '`--appendix` adds all findings, operations, sync times and log coverage.'
@@ -204,7 +204,7 @@ WordingAnswer:
   incidentDetails: {en: 'For the details of each, use {option}; for one, {one}.', zh: '用 {option} 查看各起故障的详情，用 {one} 只看其中一起。'}
   omittedFailures: {en: '… and {count} more, including failed requests: use {option}.', zh: '……另有 {count} 项（含失败的请求），用 {option} 查看。'}
   moreSteps: {en: 'If that does not help, {option} has more.', zh: '若仍未解决，用 {option} 查看更多。'}
-  taskDetails: {en: 'For what to do, use {option}.', zh: '处理方法，用 {option} 查看。'}
+  taskDetails: {en: '{option} has the steps for the other tasks.', zh: '用 {option} 查看其余事项的处理方法。'}
   more: {en: '… and {count} more, see `-o report.html`.', zh: '……另有 {count} 项，见 `-o report.html`。'}
   restarts: {en: 'Nodes were restarted one by one', zh: '各节点依次重启'}
   again: {en: ' ({count} times, last {time})', zh: '（共 {count} 次，最近一次 {time}）'}
@@ -233,8 +233,8 @@ WordingAnswer:
   failedAndDone: {en: 'it returned {status}, but took effect on {nodes}', zh: '返回 {status}，但已在 {nodes} 生效'}
   risks: {en: 'RISKS', zh: '风险'}
   moreClicks: {en: '{count} more {count|change|changes} of this service failed too.', zh: '该服务另有 {count} 次变更同样失败。'}
-  aftermath: {en: '{count} problems began with that fault (use --all), for example:', zh: '有 {count} 个问题随该故障出现（见 --all），例如：'}
-  repairFirst: {en: 'Repair the fault first, and then check again.', zh: '请先修复该故障，再重新检查。'}
+  aftermath: {en: '{count} other problems come from that fault (use --all), such as this one:', zh: '另有 {count} 个问题由该故障引起（用 --all 查看），例如：'}
+  repairFirst: {en: 'Check them again after the repair.', zh: '修复该故障后请重新检查。'}
 
 # The first line of the answer, and what only the answer on a terminal says.
 WordingVerdict:
@@ -249,7 +249,6 @@ WordingVerdict:
   someNotOver: {en: '{count} incidents, {open} not over.', zh: '{count} 起故障，{open} 起尚未结束。'}
   mayNotBeOver: {en: '{count} {count|incident|incidents}, no end logged.', zh: '{count} 起故障，日志中未见结束。'}
   someMayNotBeOver: {en: '{count} incidents, {open} with no end logged.', zh: '{count} 起故障，{open} 起未见结束。'}
-  againstRepeat: {en: 'To avoid a repeat, {step}', zh: '为避免再次发生：{step}'}
   incomplete: {en: 'No tasks found, but the answer is not complete.', zh: '未发现待处理事项，但结论不完整。'}
   notShown: {en: 'No task found, but the logs do not show all that {nodes} listed.', zh: '未发现待处理事项，但日志未能完整显示 {nodes} 列出了什么。'}
   noCertainFault: {en: 'These few lines show no certain fault.', zh: '这几行日志中没有确定的故障。'}
@@ -263,6 +262,11 @@ WordingVerdict:
     zh: '! 请求   + 进入列表   ~ 下线或不健康   - 移除   x 失败'
   traceCut: {en: 'Long log lines are cut; a pipe or `-o` has them whole.', zh: '过长的日志行已截断，用管道或 `-o` 可得到完整内容。'}
   traceTimes: {en: 'Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.', zh: '相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。'}
+  followUp: {en: 'Follow-up: {step}', zh: '后续：{step}'}
+  hidesTasks: {en: 'No task in this selection, but the filter hides {count} open {count|task|tasks}.', zh: '所选范围内没有待办事项，但筛选条件隐藏了 {count} 项。'}
+  hiddenTasks: {en: 'That hides {count} open {count|task|tasks}.', zh: '因此隐藏了 {count} 项待办事项。'}
+  listsUnseen: {en: 'These logs show no fault, but they cannot show wrong lists.', zh: '这些日志中没有故障，但它们无法显示列表是否有误。'}
+  requestsUnseen: {en: 'Requests could not be seen.', zh: '无法看到请求。'}
 
 # The title and summary of an incident. Most entries are clauses, which get their full stop later.
 WordingSummary:
@@ -272,16 +276,9 @@ WordingSummary:
   atTime: {en: 'At {time}, {what}', zh: '{time}，{what}'}
   sinceTime: {en: 'Since {time}, {what}', zh: '自 {time} 起，{what}'}
   because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
-  causeIs: {en: 'Cause: {what}', zh: '原因：{what}'}
-  probableCauseIs: {en: 'Probable cause: {what}', zh: '原因很可能是：{what}'}
-  partlyBecause: {en: '{what}, in part because {cause}', zh: '{what}，原因之一：{cause}'}
-  twoCauses: {en: '{what}: some because {cause}, others because {other}', zh: '{what}：部分是因为 {cause}，部分是因为 {other}'}
-  andMore: {en: '{names} and {count} more', zh: '{names} 及另外 {count} 个'}
   probablyBecause: {en: '{what}, probably because {cause}', zh: '{what}，原因很可能是：{cause}'}
   possiblyBecause: {en: '{what}, possibly because {cause}', zh: '{what}，原因可能是：{cause}'}
-  noCause: {en: '{what}; the logs do not show why', zh: '{what}，日志未显示原因'}
-  andAlso: {en: '{what}; also, {other}', zh: '{what}；此外，{other}'}
-  logged: {en: '{nodes} logged an error', zh: '{nodes} 报错'}
+  logged: {en: '{nodes} logged it once', zh: '{nodes} 记录了一次该错误'}
   loggedOften: {en: '{nodes} logged {count} errors', zh: '{nodes} 报错 {count} 次'}
   # A node missed an offline or removal.
   learnedLate: {en: '{nodes} learned late that {what} {done}', zh: '{what} {done}后，{nodes} 延迟生效'}
@@ -300,7 +297,7 @@ WordingSummary:
   missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍列出该实例'}
   missedFor: {en: '{nodes} kept listing it {time}', zh: '{nodes} 仍列出该实例，{time}'}
   atLeast: {en: 'for at least {time}', zh: '至少持续 {time}'}
-  onAndOff: {en: 'for {time} in all, on and off', zh: '断断续续累计 {time}'}
+  onAndOff: {en: 'on and off for {time}', zh: '断断续续持续 {time}'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
   stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍列出该实例'}
   listedSoFar: {en: '{nodes} still {nodes|lists|list} it after {time}', zh: '已过去 {time}，{nodes} 仍列出该实例'}
@@ -324,18 +321,14 @@ WordingSummary:
   backAfter: {en: 'It was back {time} later', zh: '{time} 后实例重新上线'}
   notRemoved: {en: 'The request succeeded but removed nothing', zh: '请求返回成功，但没有移除任何实例'}
   registeredOffline: {en: 'It was still offline when it registered again', zh: '实例重新注册后仍处于下线状态'}
-  byHeartbeat:
-    en: 'its client kept sending heartbeats, which register a removed instance again'
-    zh: '其客户端仍在发送心跳，而心跳会让已移除的实例重新注册'
+  byHeartbeat: {en: 'the client of {what} kept sending heartbeats, which register a removed instance again', zh: '{what} 的客户端仍在发送心跳，而心跳会让已移除的实例重新注册'}
   byLongAbsence:
-    en: 'it registered again after being away longer than Nacos keeps an offline state (60 s by default)'
-    zh: '实例消失的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册'
-  byForgetting:
-    en: 'it left the list and registered again, and this version then forgets the offline state'
-    zh: '实例从列表消失后重新注册，而该版本此时不会保留下线状态'
-  byRegistration: {en: 'a client registered it again', zh: '有客户端重新注册了它'}
+    en: '{what} registered again after being away longer than Nacos keeps an offline state (60 s by default)'
+    zh: '{what} 消失的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册'
+  byForgetting: {en: '{what} left the list and registered again, and this version then forgets the offline state', zh: '{what} 从列表消失后重新注册，而该版本此时不会保留下线状态'}
+  byRegistration: {en: 'a client registered {what} again', zh: '有客户端重新注册了 {what}'}
   byOldCopy: {en: 'a node that had missed the change sent out its old copy', zh: '未收到该变更的节点发出了旧副本'}
-  byMissingState: {en: 'a node got the instance without its offline state', zh: '有节点收到了实例，却没有收到其下线状态'}
+  byMissingState: {en: 'a node got {what} without its offline state', zh: '有节点收到了 {what}，却没有收到其下线状态'}
   byParallelChange: {en: 'a simultaneous change of the service wrote back an old list', zh: '该服务的另一项并发变更写回了旧列表'}
   byGrpcClient: {en: 'an HTTP DELETE cannot remove the instance of a gRPC client', zh: 'HTTP DELETE 无法移除 gRPC 客户端的实例'}
   byKeptState: {en: 'Nacos keeps the offline state across a short restart', zh: 'Nacos 在短暂重启期间会保留下线状态'}
@@ -349,21 +342,15 @@ WordingSummary:
   repeated: {en: '{what}, {count} times', zh: '{what}，共 {count} 次'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
   refilled: {en: '{what}, and had one again by {time}', zh: '{what}，到 {time} 重新有了实例'}
-  noHarm: {en: '{what}; the logs show no effect on instances', zh: '{what}，日志未显示有实例受到影响'}
   meanwhile: {en: 'Meanwhile, {what}', zh: '其间，{what}'}
   # A host left, or a service is empty.
   hostTitle: {en: 'Host {host} left with its instances of {count} {count|service|services}', zh: '主机 {host} 上 {count} 个服务的实例同时消失'}
   hostLeft: {en: '{count} {count|service lost its|services lost their} instances on {host}', zh: '{count} 个服务失去了 {host} 上的实例'}
-  hostDisconnected: {en: '{what}, because the client on that host disconnected', zh: '{what}，原因：该主机上的客户端断开了连接'}
-  hostSilent: {en: '{what}, because heartbeats from that host had stopped', zh: '{what}，原因：该主机的心跳已停止'}
-  hostVanished: {en: '{what}, probably because that host or a process on it stopped', zh: '{what}，原因很可能是：该主机或其上的进程已停止'}
   hostBack: {en: '{count} {count|was|were} back on it after {time}', zh: '其中 {count} 个服务在 {time} 后重新注册'}
   hostNotBack: {en: 'None of them came back', zh: '这些实例均未恢复'}
   stillEmpty: {en: '{names} {count|is|are} still empty', zh: '{names} 仍然没有实例'}
   emptyTitle: {en: '{names} {count|has|have} no instance to call', zh: '{names} 没有可调用的实例'}
-  stayedOffline:
-    en: 'Restarted instances stayed offline, because Nacos keeps that state until somebody puts them online'
-    zh: '重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线'
+  stayedOffline: {en: 'restarted instances stayed offline, because Nacos keeps that state until somebody puts them online', zh: '重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线'}
   # Why calls failed.
   inOutages: {en: '{what} in {count} outages', zh: '{what}，分布在 {count} 次故障中'}
   callsNotNoticed: {en: 'a provider failed without deregistering', zh: '提供者未注销就已失效'}
@@ -371,10 +358,9 @@ WordingSummary:
   callsDisconnected: {en: '{consumer} had lost its connection to Nacos and kept an old list', zh: '{consumer} 与 Nacos 断开，一直使用旧列表'}
   callsCached: {en: 'a load balancer used an outdated list', zh: '负载均衡器使用了过期的列表'}
   callsRegistered: {en: 'Nacos kept listing an instance that {consumer} could not call', zh: 'Nacos 仍列出一个 {consumer} 无法调通的实例'}
-  callsNoInstance: {en: 'the service had no usable instance', zh: '该服务没有可用实例'}
+  callsNoInstance: {en: '{service} had no usable instance', zh: '{service} 没有可用实例'}
   # The next step.
   next: {en: 'Next step: {step}.', zh: '下一步：{step}。'}
-  nextTwo: {en: 'Next steps: {step}; then {other}.', zh: '下一步：{step}；然后，{other}。'}
   openPort: {en: 'open that port between all nodes', zh: '在所有节点之间放通该端口'}
   checkHost: {en: 'check {host}, and start what should run there', zh: '检查 {host}，并启动应在其上运行的服务'}
   findOutHost: {en: 'unless this was planned, find out what happened on {host}', zh: '若非计划内操作，查明 {host} 上发生了什么'}
@@ -389,8 +375,23 @@ WordingSummary:
     zh: '先不要停止 {what}，并检查 {nodes} 的 Raft 端口（默认 7848）'
   checkIfOver: {en: 'check whether the error still occurs', zh: '确认该错误是否仍在出现'}
   checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}
-  andEmptied: {en: '{what}, {count} {count|service|services} emptied', zh: '{what}，{count} 个服务被清空'}
+  andEmptied: {en: '{what}, {count} {count|service|services} emptied', zh: '{what}，{count} 个服务无可用实例'}
   also: {en: 'Also, {what}', zh: '此外，{what}'}
+  causeIs: {en: 'Cause: {what}', zh: '原因：{what}'}
+  probableCauseIs: {en: 'Probable cause: {what}', zh: '原因很可能是：{what}'}
+  possibleCauseIs: {en: 'Possible cause: {what}', zh: '原因可能是：{what}'}
+  ofIncident: {en: 'Incident {number}. {what}', zh: '第 {number} 起故障。{what}'}
+  noCause: {en: 'The logs do not show the cause', zh: '日志未显示原因'}
+  partlyBecause: {en: '{what}, in part because {cause}', zh: '{what}，原因之一：{cause}'}
+  allFailedBecause: {en: 'They failed because {cause}', zh: '失败原因：{cause}'}
+  someFailedBecause: {en: 'Some failed because {cause}', zh: '部分调用的失败原因：{cause}'}
+  butThen: {en: 'But {what}', zh: '但 {what}'}
+  thenNext: {en: 'Then {step}.', zh: '然后，{step}。'}
+  noHarm: {en: 'The logs show no effect on instances', zh: '日志未显示有实例受到影响'}
+  downtimes: {en: 'Each node was away in turn: {times}', zh: '各节点依次停止服务：{times}'}
+  hostDisconnected: {en: 'the client on {host} disconnected', zh: '{host} 上的客户端断开了连接'}
+  hostSilent: {en: 'heartbeats from {host} had stopped', zh: '{host} 的心跳已停止'}
+  hostVanished: {en: '{host} or a process on it stopped', zh: '{host} 或其上的进程已停止'}
 
 # What an operation did, by its kind.
 enum WordingDone:
@@ -753,7 +754,7 @@ WordingNote:
   operationBoth: {en: '{kind} of {what}, received by {asked}, executed by {executed}', zh: '{what} {kind}，由 {asked} 接收、{executed} 执行'}
   operationUnplaced: {en: '{kind} of {what}', zh: '{what} {kind}'}
   by: {en: 'by {who}', zh: '操作者 {who}'}
-  via: {en: 'through the {way}', zh: '来源：{way}'}
+  via: {en: 'through {way}', zh: '来源：{way}'}
   weightSet: {en: 'weight {to}', zh: '权重 {to}'}
   weightChanged: {en: 'weight {from} → {to}', zh: '权重 {from} → {to}'}
   inEffect: {en: 'took effect {time}', zh: '{time}生效'}
@@ -782,6 +783,10 @@ WordingNote:
   closed: {en: 'until {time}', zh: '至 {time}'}
   count: {en: '{count}×', zh: '{count} 次'}
   causeWithReason: {en: '{cause}, {reason}', zh: '{cause}。依据：{reason}'}
+  andRest: {en: '{names} +{rest}', zh: '{names} 等 {all} 个'}
+  andMore: {en: '{names} and {rest} more', zh: '{names} 等 {all} 个'}
+  andMoreServices: {en: '{names} and {rest} more {rest|service|services}', zh: '{names} 等 {all} 个服务'}
+  either: {en: '{names} or {last}', zh: '{names} 或 {last}'}
 
 # What a report speaks of, and what not.
 WordingScope:
@@ -829,6 +834,9 @@ WordingScope:
   onlyCollections:
     en: 'The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.'
     zh: 'GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。'
+  noNamingLogs:
+    en: 'No naming log of {nodes} was read. Add naming-server.log and naming-push.log.'
+    zh: '未读取到 {nodes} 的 naming 日志。请加上 naming-server.log 和 naming-push.log。'
 
 # Where the bytes of the input went.
 WordingCoverage:
@@ -903,6 +911,15 @@ Operation.RequestChannel:
   grpc: {en: 'gRPC', zh: 'gRPC'}
   unlogged: {en: 'not logged', zh: '未记录'}
   server: {en: 'server', zh: '服务端'}
+
+# How a request came in, after "through".
+WordingChannel:
+  console: {en: 'the console', zh: '控制台'}
+  openAPI: {en: 'the open API', zh: 'Open API'}
+  client: {en: 'the client', zh: '客户端'}
+  grpc: {en: 'gRPC', zh: 'gRPC'}
+  server: {en: 'the server', zh: '服务端'}
+  unlogged: {en: 'a request that was not logged', zh: '未记录的请求'}
 
 # What a zone was learned from.
 TimeZoneBasis:
@@ -1112,7 +1129,6 @@ EvidenceVerification.LineStatus:
 
 # The Impact part of an incident.
 WordingImpact:
-  upTo: {en: 'up to {duration}', zh: '最长 {duration}'}
   oneOf: {en: 'an instance of {service}', zh: '{service} 的一个实例'}
   consumersKept:
     en: '{names|Consumer|Consumers} {names} wrongly listed {instance} {duration}.'
@@ -1145,7 +1161,7 @@ WordingImpact:
   clientsCut:
     en: 'The gRPC clients got no updates {duration}. A disconnected consumer keeps its last list, so calls may have continued. HTTP instances do not use that port.'
     zh: 'gRPC 客户端收不到更新，{duration}。断开的消费者会沿用最后一份列表，因此调用可能并未中断。HTTP 实例不使用该端口。'
-  emptyNamespaces: {en: 'Emptied services by namespace: {shares}.', zh: '被清空的服务按命名空间分布：{shares}。'}
+  emptyNamespaces: {en: 'Emptied services by namespace: {shares}.', zh: '无可用实例的服务按命名空间分布：{shares}。'}
   inNamespace: {en: '{count} in {name}', zh: '{name} {count} 个'}
   unnamedHosts:
     en: 'Not counted: no line names the instances of {count} dead {count|host|hosts}: {names}.'
@@ -1188,7 +1204,7 @@ WordingRootCause:
     zh: '并非同步缓慢（{instance} 的变更在各节点上均按时生效）'
   failedRequest: {en: 'a failed request ({node} accepted it)', zh: '并非请求失败（{node} 已接受该请求）'}
   networkUnknown: {en: 'The logs do not say what broke the network of {nodes}.', zh: '仅凭日志无法确定 {nodes} 网络中断的原因。'}
-  stopUnknown: {en: 'The Nacos logs do not name who or what stopped {nodes}.', zh: 'Nacos 日志未记录 {nodes} 停机的操作者或触发原因。'}
+  stopUnknown: {en: 'The logs do not show who or what stopped {nodes}.', zh: '日志未记录 {nodes} 停机的操作者或触发原因。'}
   stallUnknown: {en: 'The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.', zh: '仅凭 Nacos 日志无法确定 {nodes} 的停顿源于 JVM、容器还是主机。'}
   notNoticed: {en: 'An instance of {service} that stops without deregistering stays listed until its heartbeats or its connection time out.', zh: '{service} 的实例若未注销就停止，会一直留在列表中，直到心跳或连接超时。'}
   nodeLagged: {en: '{consumer} gets its list from one node, and so lags whenever that node does.', zh: '{consumer} 只从一个节点获取列表，该节点滞后时它也随之滞后。'}
@@ -1352,8 +1368,6 @@ WordingMilestone:
   downEnds: {en: '{nodes} is up again', zh: '{nodes} 重新启动完成'}
   slow: {en: '{nodes} slows down', zh: '{nodes} 开始变慢'}
   slowEnds: {en: '{nodes} runs at normal speed again', zh: '{nodes} 恢复正常速度'}
-  problem: {en: 'the fault begins: {what}', zh: '故障开始：{what}'}
-  problemEnds: {en: 'the fault that began at {time} ends', zh: '{time} 开始的故障结束'}
   logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一份日志中断'}
   logHoleEnds: {en: '{nodes} writes that log again', zh: '{nodes} 恢复写入该日志'}
   misconfigured: {en: 'the settings of {nodes} conflict with the cluster', zh: '{nodes} 的配置与集群不符'}
@@ -1399,8 +1413,6 @@ WordingMilestone:
   emptied: {en: '{service} has no instance online any more', zh: '{service} 的在线实例数降为 0'}
   refilled: {en: '{service} has an instance online again', zh: '{service} 重新有实例上线'}
   firstSign: {en: 'the logs show: {what}', zh: '日志显示：{what}'}
-  lastSign: {en: 'last sign of the problem that began at {time}', zh: '{time} 开始的问题最后一次出现'}
-  logsEnd: {en: 'the logs end, and show no full recovery from the problem of {time}', zh: '日志结束，未见 {time} 开始的问题完全恢复'}
   moreUntil: {en: '{what} (and {count} more like this until {time})', zh: '{what}（到 {time} 为止另有 {count} 次类似情况）'}
   moreSince: {en: '{what} (and {count} more like this since {time})', zh: '{what}（自 {time} 起另有 {count} 次类似情况）'}
   hostReturns: {en: '{count} {count|instance|instances} on {host} {count|is|are} back', zh: '{host} 上的 {count} 个实例已恢复'}
@@ -1418,24 +1430,27 @@ WordingMilestone:
   wrongEnds: {en: 'the wrong listing of {instance} ends', zh: '{instance} 的列表错误消除'}
   staleEnds: {en: 'the last stale listing ends', zh: '最后一处残留消除'}
   missingEnds: {en: 'no running instance is missing any more', zh: '运行中的实例均不再缺失'}
-  lastEmptied: {en: 'the last of {count} services becomes empty', zh: '{count} 个服务中的最后一个被清空'}
-  emptiedOn: {en: '{service} becomes empty on {node}', zh: '{service} 在 {node} 上被清空'}
+  emptiedOn: {en: '{service} has no healthy instance {nodes}', zh: '{service} {nodes}无可用实例'}
+  lastSign: {en: 'last sign of it: {what}', zh: '最后一次出现：{what}'}
+  logsEnd: {en: 'the logs end, and the incident is not over', zh: '日志结束，故障尚未结束'}
+  networkEnds: {en: 'requests to and from {nodes} work again', zh: '与 {nodes} 之间的请求恢复正常'}
+  majorityBack: {en: 'a majority of the nodes runs again', zh: '多数节点恢复运行'}
+  filesEnd: {en: '{nodes} can open files and connections again', zh: '{nodes} 又能打开文件和连接'}
+  databaseBack: {en: '{nodes} {nodes|reaches|reach} the database again', zh: '{nodes} 重新连上数据库'}
+  diskEnds: {en: '{nodes} can write to its disk again', zh: '{nodes} 恢复写入磁盘'}
+  lookupEnds: {en: '{nodes} resolves the names of its peers again', zh: '{nodes} 恢复解析其他节点的主机名'}
+  oldModeEnds: {en: '{nodes} leaves 1.x mode', zh: '{nodes} 退出 1.x 模式'}
+  troubleEnds: {en: '{nodes} {nodes|shows|show} no more signs of trouble', zh: '{nodes} 不再有异常迹象'}
+  instancesBack: {en: 'the instances are registered again', zh: '实例重新注册'}
+  event: {en: '{what}', zh: '{what}'}
 
 # The Actions part of an incident.
 WordingAction:
-  now: {en: 'Now:', zh: '立即：'}
-  check: {en: 'Check now:', zh: '立即确认：'}
-  nowFor: {en: 'Now, for {names}:', zh: '立即处理 {names}：'}
-  checkFor: {en: 'Check {names} now:', zh: '立即确认 {names}：'}
-  reason: {en: 'Reason: {text}', zh: '原因：{text}'}
   allAddresses:
     en: '{if cluster}Give every client the addresses of all nodes, or of a load balancer, so that it can switch when one stops.{/}{if standalone}Expect empty lists after each restart of Nacos, until the clients have registered again.{/}'
     zh: '{if cluster}为每个客户端配置全部节点或负载均衡器的地址，使其在节点停机时能够切换。{/}{if standalone}请注意：Nacos 每次重启后，在客户端重新注册之前列表为空。{/}'
-  next: {en: 'Next:', zh: '随后：'}
-  prevent: {en: 'Prevent:', zh: '预防：'}
   commandsDeferred: {en: '`--appendix` adds the {count} commands.', zh: '加 `--appendix` 可列出这 {count} 条命令。'}
   checkHost: {en: 'Find out what happened on {host}.', zh: '请查明 {host} 上发生了什么。'}
-  checkPort: {en: 'Find out which firewall rule or network change blocked the port of {nodes}.', zh: '请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。'}
   confirmOffline: {en: 'Before you stop an instance, check that no node lists it ("nacoscope status").', zh: '停止实例之前，先确认该实例在所有节点上都已不在线（“nacoscope status”）。'}
   offlineNotDelete: {en: 'In scripts and runbooks, take running instances offline, and delete only stopped ones.', zh: '在脚本和操作手册中，运行中的实例只做下线，停止后才删除。'}
   recheckOffline: {en: 'Do not rely on an offline for long: stop the instance, or check it after each restart or reconnection.', zh: '不要长期依赖下线状态：请停止该实例，或在每次重启、重连之后重新确认。'}
@@ -1448,7 +1463,6 @@ WordingAction:
   waitForLoad: {en: 'Send clients to a restarted node only when it lists all instances again.', zh: '等重启的节点重新列出全部实例后，再接入客户端流量。'}
   alertOnConnections: {en: 'Alert when the number of client connections falls suddenly.', zh: '为客户端连接数骤降配置告警。'}
   retryOffline: {en: 'Make deployment scripts check the result of an offline, and repeat one that failed.', zh: '让发布脚本检查下线请求的结果，失败时重试。'}
-  checkClientPort: {en: 'Find the changes to firewalls or load balancers for port {port}.', zh: '查找涉及 {port} 端口的防火墙或负载均衡器变更。'}
   checkConsumers: {en: 'Look for failed calls in the logs of consumers ({time}).', zh: '在消费者的日志中查找失败的调用（{time}）。'}
   timeOfFault: {en: 'The fault was at {time}', zh: '故障时段为 {time}'}
   readVerifications:
@@ -1646,7 +1660,7 @@ Facts.Member.Role:
 WordingTrace:
   kind: {en: '{id}', zh: '{name}'}
   write: {en: 'write', zh: '写请求'}
-  via: {en: ', through the {way}', zh: '，来源：{way}'}
+  via: {en: ', through {way}', zh: '，来源：{way}'}
   executed: {en: ', executed by {node}', zh: '，由 {node} 执行'}
   forwarded: {en: ', received by {asked}, executed by {node}', zh: '，由 {asked} 接收、{node} 执行'}
   status: {en: ', status {status}', zh: '，状态码 {status}'}
@@ -1671,40 +1685,57 @@ WordingHarm:
   service:
     en: 'The logs name {count} {count|instance|instances} of {name}, and show a wrong listing for {wrong}.'
     zh: '日志中出现了 {name} 的 {count} 个实例，其中 {wrong} 个曾出现列表错误。'
-  empty: {en: 'Empty on {nodes} ({period}): none of them was listed as healthy.', zh: '在 {nodes} 上被清空（{period}）：没有健康实例。'}
-  wereMissing: {en: '{who} {who|was|were} running, but missing {nodes} {time}', zh: '{who}仍在运行，却{nodes}缺失，{time}'}
-  lastEnded: {en: 'The last wrong listing of this incident ended at {time}', zh: '本次故障的最后一处列表错误于 {time} 消除'}
+  empty: {en: 'Empty on {nodes} ({period}): none of them was listed as healthy.', zh: '在 {nodes} 上无可用实例（{period}）：没有健康实例。'}
+  lastEnded: {en: 'The last wrong listing ended at {time}', zh: '最后一处列表错误于 {time} 消除'}
   listedWrongly: {en: 'The lists are wrong about {count} {count|instance|instances}.', zh: '{count} 个实例的列表状态有误。'}
   isProbablyDead: {en: '{name} is probably dead, but is listed on {nodes}.', zh: '{name} 很可能已停止，却仍在 {nodes} 的列表中。'}
   isStale: {en: '{name} has stopped, but has stayed listed on {nodes} for {time}.', zh: '{name} 已停止，却在 {nodes} 上残留了 {time}。'}
   isMissing: {en: '{name} is running, but has been missing on {nodes} for {time}.', zh: '{name} 正在运行，却已在 {nodes} 上缺失 {time}。'}
   mayBeStale: {en: '{nodes} may have kept listing an instance of {service}', zh: '{nodes} 可能仍列出了 {service} 的一个实例'}
-  wereStale: {en: '{who} stayed listed {nodes} {time} after their offline or stop', zh: '{who}下线或停止后仍残留{nodes}，{time}'}
-  wasEmpty: {en: '{name} had no healthy instance {nodes} {time}.', zh: '{name} {nodes}没有健康实例，{time}。'}
-  wereEmpty:
-    en: '{count} services had no healthy instance {nodes} {time}: {names}.'
-    zh: '{count} 个服务{nodes}没有健康实例，{time}：{names}。'
-  ofService: {en: '{share} of {name}', zh: '{name} 的 {share}'}
-  ofServices: {en: '{share} in {count} services', zh: '{count} 个服务的 {share}'}
-  share: {en: '{count} of {total} instances', zh: '{total} 个实例中，有 {count} 个'}
   instances: {en: '{count} {count|instance|instances}', zh: '{count} 个实例'}
   onAllNodes: {en: 'on all nodes', zh: '在所有节点上'}
-  onSomeNodes: {en: 'on one or more nodes', zh: '在至少一个节点上'}
+  onSomeNodes: {en: 'on some nodes', zh: '在部分节点上'}
   onNodes: {en: 'on {nodes}', zh: '在 {nodes} 上'}
-  onSomeOf: {en: 'on one or more of {nodes}', zh: '在 {nodes} 中的至少一个节点上'}
   lasting: {en: 'for {time}', zh: '持续 {time}'}
-  lastingUpTo: {en: 'for up to {time}', zh: '最长持续 {time}'}
-  soFar: {en: '{time} so far', zh: '{time}（尚未结束）'}
-  inAll: {en: '{time} in all', zh: '{time}（多次累计）'}
-  stillWrong: {en: '{count} {count|instance is|instances are} still listed wrongly: {names}', zh: '仍有 {count} 个实例的列表状态有误：{names}'}
-  title: {en: 'The instance lists were wrong', zh: '实例列表有误'}
-  example: {en: 'For example, {what}', zh: '例如：{what}'}
   recovery: {en: 'Raft needed until {time} to recover', zh: 'Raft 直到 {time} 才完全恢复'}
-  someNodes: {en: 'some nodes', zh: '部分节点'}
-  onAtLeast: {en: 'on {nodes} (some also elsewhere)', zh: '在 {nodes} 等节点上'}
-  keptListing:
-    en: '{nodes} kept listing {name} {time} after its offline or stop.'
-    zh: '{name} 下线或停止后仍残留在 {nodes} 上，{time}。'
+  title: {en: 'The instance lists were wrong', zh: '实例列表有误'}
+  between: {en: '{shortest} to {longest}', zh: '{shortest} 至 {longest}'}
+  about: {en: 'about {time}', zh: '约 {time}'}
+
+# The lines on the harm. {time} may be empty, and so brings its own space or comma.
+WordingFate:
+  offline: {en: '{count} offline instances', zh: '{count} 个已下线的实例'}
+  stopped: {en: '{count} stopped instances', zh: '{count} 个已停止的实例'}
+  withdrawn: {en: '{count} stopped or offline instances', zh: '{count} 个已停止或下线的实例'}
+  running: {en: '{count} running instances', zh: '{count} 个运行中的实例'}
+  services: {en: '{count} services', zh: '{count} 个服务'}
+  ofService: {en: '{who} of {name}', zh: '{name} 的 {who}'}
+  wereStale: {en: '{who} stayed listed {nodes}{time}', zh: '{who}仍残留{nodes}{time}'}
+  areStale: {en: '{who} are still listed {nodes}{time}', zh: '{who}目前仍残留{nodes}{time}'}
+  wasStale: {en: '{who} stayed listed {nodes}{time} after its offline or stop', zh: '{who}下线或停止后仍残留{nodes}{time}'}
+  isStale: {en: '{who} is stopped or offline, but still listed {nodes}{time}', zh: '{who}已停止或下线，目前仍残留{nodes}{time}'}
+  wereMissing: {en: '{who} were missing {nodes}{time}', zh: '{who}{nodes}缺失{time}'}
+  areMissing: {en: '{who} are missing {nodes}{time}', zh: '{who}目前{nodes}缺失{time}'}
+  wasMissing: {en: '{who} was running, but missing {nodes}{time}', zh: '{who}仍在运行，却{nodes}缺失{time}'}
+  isMissing: {en: '{who} is running, but missing {nodes}{time}', zh: '{who}正在运行，却{nodes}缺失{time}'}
+  wereEmpty: {en: '{who} had no healthy instance {nodes}{time}', zh: '{who}曾{nodes}无可用实例{time}'}
+  areEmpty: {en: '{who} {who|has|have} no healthy instance {nodes}{time}', zh: '{who}目前{nodes}无可用实例{time}'}
+  lasting: {en: ' {time}', zh: '，{time}'}
+  since: {en: ' (since {time})', zh: '（自 {time} 起）'}
+  others: {en: 'So did {count} more {nodes}{time}', zh: '另有 {count} 个{nodes}也是如此{time}'}
+  othersMissing: {en: 'So {count|was|were} {count} more {nodes}{time}', zh: '另有 {count} 个{nodes}也是如此{time}'}
+  earlier: {en: '{count} more {count|is|are} right again', zh: '另有 {count} 个已恢复'}
+  longest: {en: 'Longest: {time} ({name} {nodes})', zh: '最长 {time}（{name}，{nodes}）'}
+  side: {en: '{count} {nodes}', zh: '{count} 个{nodes}'}
+  sides: {en: '({parts})', zh: '（{parts}）'}
+
+# The labels of the lines on the harm.
+HarmKind:
+  calls: {en: 'Calls', zh: '调用'}
+  empty: {en: 'Empty', zh: '无实例'}
+  stale: {en: 'Stale', zh: '残留'}
+  missing: {en: 'Missing', zh: '缺失'}
+  dropped: {en: 'Dropped', zh: '被移除'}
 
 # The instances that a fault cut off, and that the nodes dropped.
 WordingDrops:
@@ -1712,14 +1743,13 @@ WordingDrops:
   atLeast: {en: 'at least {count}', zh: '至少 {count}'}
   isEmpty: {en: '{name} has no instance.', zh: '{name} 无可用实例。'}
   areEmpty: {en: '{count} {count|service has|services have} no instance: {names}.', zh: '{count} 个服务无可用实例：{names}。'}
-  areDropped:
-    en: '{if cluster}The nodes have{/}{if standalone}The server has{/} dropped {count} {count|instance|instances} that may still run: {names}.'
-    zh: '被节点移除、但可能仍在运行的实例有 {count} 个：{names}。'
+  areDropped: {en: '{count} {count|instance was|instances were} dropped, and may still run: {names}.', zh: '{count} 个实例已被移除，但可能仍在运行：{names}。'}
   lost:
     en: '{count} {count|instance|instances} that the fault cut off did not come back: {names}.'
     zh: '有 {count} 个实例因故障失联，此后未再恢复：{names}。'
   title: {en: '{what}; {count} {count|instance|instances} dropped', zh: '{what}，{count} 个实例被移除'}
   andEmpty: {en: '{what}, {count} {count|service|services} empty', zh: '{what}，{count} 个服务无可用实例'}
+  isEmptySince: {en: '{name} has no instance (since {time}).', zh: '{name} 无可用实例（自 {time} 起）。'}
 
 WordingMechanism:
   oldConnection: {en: 'a copy of its old connection kept it listed', zh: '旧连接的副本使它留在列表中'}
@@ -1755,25 +1785,16 @@ enum WordingStage:
 
 WordingMechanismCause:
   oldConnection:
-    en: 'When a node fails or stops, its providers reconnect to another. The peers keep their copies of the old connections for about three minutes, and with them any instance that stops in that time.'
-    zh: '节点故障或停机后，其上的提供者会重连到其他节点，但旧连接的副本还会保留约三分钟；在此期间停止的实例因此留在列表中。'
-  offlineNotReceived:
-    en: 'A node gets offline states only through Raft, and they did not reach {nodes} in time.'
-    zh: '上下线状态只通过 Raft 同步，而 {nodes} 没有及时收到。'
-  changeNotCopied:
-    en: 'Each node answers from its own copy of the list, and Distro did not bring the offline state to {nodes} in time.'
-    zh: '每个节点都用自己的列表副本应答，而 Distro 没有及时把上下线状态同步到 {nodes}。'
-  removalNotReceived:
-    en: 'Each node answers from its own copy of the list, and the removal did not reach {nodes} in time.'
-    zh: '每个节点都用自己的列表副本应答，而注销没有及时同步到 {nodes}。'
+    en: '{nodes} kept copies of connections that the providers had replaced. After a node fails or stops, these stay for about three minutes, and with them any instance that stops.'
+    zh: '{nodes} 保留了提供者旧连接的副本。节点故障或停机后，这些副本会保留约三分钟，在此期间停止的实例因此留在列表中。'
+  offlineNotReceived: {en: 'The offline state did not reach {nodes} in time. A node gets it only through Raft.', zh: '上下线状态没有及时同步到 {nodes}。该状态只通过 Raft 同步。'}
+  changeNotCopied: {en: 'Distro did not bring the offline state to {nodes} in time.', zh: 'Distro 没有及时把上下线状态同步到 {nodes}。'}
+  removalNotReceived: {en: 'The removal did not reach {nodes} in time.', zh: '注销没有及时同步到 {nodes}。'}
   registrationNotReceived:
-    en: 'A provider registers with one node, which copies it to the others. The copy did not reach {nodes} in time.'
-    zh: '提供者只向一个节点注册，再由该节点同步给其他节点，而 {nodes} 没有及时收到。'
+    en: 'The registration did not reach {nodes} in time. A provider registers with one node, which copies it to the others.'
+    zh: '注册没有及时同步到 {nodes}。提供者只向一个节点注册，再由该节点同步给其他节点。'
   cameBack: {en: 'The offline or removal had taken effect, and was undone later.', zh: '下线或注销本已生效，后来又被撤销。'}
   requestFailed: {en: 'The offline or removal failed, or changed nothing.', zh: '下线或注销请求失败，或没有产生效果。'}
-  droppedWhileAlive:
-    en: 'A node drops an instance, or calls it unhealthy, when it no longer hears from its provider{if cluster}, or cannot verify its copy with the node in charge{/}.'
-    zh: '节点收不到提供者的消息{if cluster}，或副本无法通过责任节点的校验{/}时，会移除该实例或将其标为不健康。'
   notLoaded: {en: 'After a restart, {nodes} answered before all instances were loaded.', zh: '{nodes} 重启后，尚未加载完全部实例就开始应答。'}
   deadConnection: {en: 'Nacos kept connections that had long been silent.', zh: 'Nacos 保留了长时间无响应的连接。'}
   copyFailed: {en: 'The copy arrived, but applying it threw an exception.', zh: '副本已送达，但应用时抛出异常。'}
@@ -1781,20 +1802,30 @@ WordingMechanismCause:
   oldStore:
     en: 'In 1.x mode, {nodes} listed from a store that the other nodes no longer update.'
     zh: '{nodes} 处于 1.x 模式，按其他节点已不再更新的旧存储应答。'
+  heartbeatsLost:
+    en: 'HTTP heartbeats did not reach the node that checked them. Nacos then calls an instance unhealthy after 15 s, and removes it after 30 s.'
+    zh: 'HTTP 心跳没有到达负责检查的节点。此时 Nacos 会在 15 秒后将实例标为不健康，30 秒后将其移除。'
+  connectionLost:
+    en: 'The providers lost their gRPC connections. Nacos removes an instance with its connection, until the client has registered again.'
+    zh: '提供者的 gRPC 连接中断。连接断开时 Nacos 会移除其实例，直到客户端重新注册。'
+  copyRemoved: {en: '{nodes} removed the copies of connections that were still open.', zh: '{nodes} 移除了仍然有效的连接的副本。'}
+  dropped: {en: '{nodes} dropped running instances, or called them unhealthy; the logs do not show why.', zh: '{nodes} 移除了运行中的实例，或将其标为不健康；日志未显示原因。'}
+  someNodes: {en: 'some nodes', zh: '部分节点'}
 
 WordingImpactTable:
-  affected: {en: 'Affected', zh: '受影响实例'}
-  stale: {en: 'Stale (listed after offline or stop)', zh: '残留（下线或停止后仍在列表中）'}
-  missing: {en: 'Missing (running, not listed as healthy)', zh: '缺失（仍在运行，却不在列表中或被标为不健康）'}
-  empty: {en: 'Empty (no healthy instance)', zh: '被清空（没有健康实例）'}
   subscribers: {en: 'Subscribers with the wrong list', zh: '拿到错误列表的订阅者'}
   share: {en: '{count} of {total}', zh: '{count}/{total}'}
-  cell: {en: '{who} {nodes} {time}', zh: '{who}：{nodes}，{time}'}
-  emptyCell: {en: '{nodes} {time}', zh: '{nodes}，{time}'}
-  count: {en: '{count}', zh: '{count} 个'}
-  others: {en: '{count} more services', zh: '其余 {count} 个服务'}
+  others: {en: 'the rest, in {count} {count|service|services}', zh: '其余（涉及 {count} 个服务）'}
   noPush: {en: 'none logged', zh: '无推送记录'}
   hosts: {en: '{count}, such as {name}', zh: '{count} 个，如 {name}'}
+  what: {en: 'What', zh: '问题'}
+  instances: {en: 'Instances', zh: '实例'}
+  longest: {en: 'Longest', zh: '最长时间'}
+  stale: {en: 'stopped or offline, but listed', zh: '已停止或下线，仍在列表中'}
+  missing: {en: 'running, but missing', zh: '仍在运行，却缺失'}
+  empty: {en: 'no healthy instance', zh: '无可用实例'}
+  soFar: {en: '{time} so far', zh: '{time}（尚未结束）'}
+  all: {en: 'all', zh: '全部'}
 
 WordingBug:
   known: {en: 'The cause is a bug of Nacos {version} ({issue}).', zh: '原因是 Nacos {version} 的缺陷（{issue}）。'}

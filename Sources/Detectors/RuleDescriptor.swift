@@ -175,4 +175,6 @@ package enum RulePlaceholder: String, CaseIterable, Sendable {
   case others, fixed
   /// The other node or, if its logs were not read, its address in `Finding.key`.
   case member
+  /// Chooses the tense: the first form is for a finding that is over.
+  case ended
 }

@@ -182,7 +182,7 @@ references: [])
 summary: Bilingual("A node keeps a silent connection, so that its instances stay listed", "节点保留无响应的连接，其实例仍在列表中"),
 variants: [""],
 words: ["": RuleWords(
-title: Bilingual("{clients} {clients|client is|clients are} probably dead, but Nacos keeps {clients|its|their} instances listed: {detail}", "{clients} 个客户端很可能已宕机，但 Nacos 仍列出其实例：{detail}"),
+title: Bilingual("Nacos {ended|kept|keeps} listing the instances of {clients} probably dead {clients|client|clients}: {detail}", "{clients} 个客户端很可能已宕机，但 Nacos 仍列出其实例：{detail}"),
 text: Bilingual("The connections to {affected} were silent for up to {silentMs}. Nacos should drop one within 30 s, together with any instance that it registered.", "与 {affected} 的连接最长已有 {silentMs} 无响应。Nacos 本应在 30 秒内清除这种连接及其注册的实例。"),
 advice: [Bilingual("Check {clients|that host|these hosts}, and take the dead instances offline; a DELETE changes nothing.", "请检查这些主机，并将已宕机的实例下线；DELETE 请求不起作用。")]),],
 falsePositives: [
@@ -384,7 +384,7 @@ title: Bilingual("{affected} slept or stood still for {silentMs}, and then remov
 text: Bilingual("It logged nothing in that time and was not restarted. Afterwards the last heartbeats looked too old. A client that still runs registers again with its next heartbeat.", "其间它没有写任何日志，也没有重启。恢复后，最后一次心跳已被视为超时。仍在运行的客户端会随下一次心跳重新注册。"),
 advice: [Bilingual("Keep the machine of {affected} awake; if it did not sleep, check the GC log and the load of its host.", "请避免 {affected} 所在的机器休眠；若并未休眠，请检查 GC 日志和主机负载。")]),
 "stays": RuleWords(
-title: Bilingual("{subject} is removed again and again, always with the same old heartbeat", "{subject} 被反复移除，且最后一次心跳始终未变"),
+title: Bilingual("{subject} {ended|was|is} removed again and again, always with the same old heartbeat", "{subject} 被反复移除，且最后一次心跳始终未变"),
 text: Bilingual("{affected} set out to remove {subject} {count} times, and no heartbeat came in between. So the removal does not work{if cluster}, or another node sends the instance back{/}.", "{affected} {count} 次尝试移除 {subject}，其间没有新的心跳：移除没有生效{if cluster}，或其他节点又把该实例同步了回来{/}。"),
 advice: [Bilingual("Nacos 1.x removes it by a request to itself: see in naming-server.log and the access log why that fails (login, context path, proxy). {if cluster}Compare the member lists and the clocks of all nodes.{/} A restart of {affected} clears it.", "Nacos 1.x 通过向自身发请求来移除实例：请在 naming-server.log 和访问日志中查看该请求为何失败（鉴权、上下文路径、代理）{if cluster}，并核对各节点的成员列表和时钟{/}。重启 {affected} 可清除该实例。")]),
 "told": RuleWords(
@@ -625,8 +625,8 @@ references: ["https://github.com/alibaba/nacos/issues/3466", "https://github.com
 summary: Bilingual("A node deleted the offline state of a running instance", "节点删除了存活实例的下线状态"),
 variants: ["", "reconnect"],
 words: ["": RuleWords(
-title: Bilingual("The offline state of {subject} was deleted although the instance is alive", "{subject} 仍然存活，但其下线状态已被删除"),
-text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。"),
+title: Bilingual("The offline state of {subject} was deleted although the instance {ended|was|is} alive", "{subject} 仍然存活，但其下线状态已被删除"),
+text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance {ended|was|is} registered on {affected}. The nodes {ended|kept|keep} it offline until the next change of the service. Then it {ended|went|goes} online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。"),
 advice: [Bilingual("Take {subject} offline again now: the next change of its service puts it online.", "请立即再次下线 {subject}：该服务下一次变更就会使它上线。"),
 Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). From 2.3.0 on it happens if a node logs the disconnect of the old connection after the \"Client change\" of the new one.", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。自 2.3.0 起，若节点先记录新连接的“Client change”、后记录旧连接断开，就会发生。")]),
 "reconnect": RuleWords(
@@ -711,7 +711,7 @@ references: [])
 summary: Bilingual("Two nodes think that they are responsible for the same service", "两个节点都认为自己是同一服务的责任节点"),
 variants: [""],
 words: ["": RuleWords(
-title: Bilingual("{from} and {to} both think that they are responsible for the same service", "{from} 与 {to} 都认为自己是同一服务的责任节点"),
+title: Bilingual("{from} and {to} both {ended|thought that they were|think that they are} responsible for the same service", "{from} 与 {to} 都认为自己是同一服务的责任节点"),
 text: Bilingual("{detail} sent {to} checksums of a service for which {to} is responsible ({count} ×). Both nodes think that they are responsible, so they overwrite each other's data.", "{detail} 向 {to} 发送了由 {to} 自己负责的服务的校验和，共 {count} 次。双方都认为自己是责任节点，会互相覆盖对方的数据。"),
 advice: [Bilingual("Their lists of healthy members differ. Check the network between them, and compare their cluster.conf and their member pages.", "两者的健康成员列表不同。请检查它们之间的网络是否中断，并比较 cluster.conf 与集群节点页面。")]),],
 falsePositives: [
@@ -733,11 +733,11 @@ references: [])
 summary: Bilingual("A member that does not answer stays responsible", "无应答的成员仍是责任节点"),
 variants: ["", "slow"],
 words: ["": RuleWords(
-title: Bilingual("{member} does not answer but stays responsible, so instances of {services} {services|service|services} cannot register or go offline: {detail}", "{member} 无应答却仍是责任节点，{services} 个服务的实例无法注册或下线：{detail}"),
-text: Bilingual("{affected} still {affected|counts|count} it as healthy and {affected|forwards|forward} HTTP requests to it. Nacos should drop such a member after four failed reports.", "{affected} 仍视其为健康成员，并向它转发 HTTP 请求。Nacos 本应在四次上报失败后剔除该成员。"),
+title: Bilingual("{member} {ended|did|does} not answer, but its peers still {ended|forwarded|forward} the requests of {services} {services|service|services} to it", "{member} 无应答，其他节点却仍把 {services} 个服务的请求转发给它"),
+text: Bilingual("Instances of these services {ended|could not|cannot} register or go offline, among them {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.", "这些服务的实例无法注册或下线，其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。"),
 advice: [Bilingual("Start {member} again, or remove it from conf/cluster.conf on the other nodes.", "请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),
 "slow": RuleWords(
-title: Bilingual("{member} is slow: {count} requests that were forwarded to it failed, while others succeeded", "{member} 响应缓慢：转发给它的请求有 {count} 个失败，其余成功"),
+title: Bilingual("{member} {ended|was|is} slow: {count} requests that were forwarded to it failed, while others succeeded", "{member} 响应缓慢：转发给它的请求有 {count} 个失败，其余成功"),
 text: Bilingual("{affected} {affected|gives|give} up a forwarded request after 2 s. {member} is responsible for instances of {detail}. Single heartbeats that fail do not make them expire.", "{affected} 转发的请求超过 2 秒即告失败。{member} 负责 {detail} 的实例；个别心跳失败不会使其过期。"),
 advice: [Bilingual("Check the GC log and the load of {member}, and the network to it.", "请检查 {member} 的 GC 日志和负载，以及通往它的网络。")]),],
 falsePositives: [
@@ -774,19 +774,19 @@ references: [])
 summary: Bilingual("A node cannot push changes to a subscriber", "节点无法把变更推送给订阅者"),
 variants: ["", "alive", "udp", "loopback"],
 words: ["": RuleWords(
-title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
+title: Bilingual("{affected} {ended|could not|cannot} push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
 text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.", "{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有该订阅者此后查询列表的记录，其列表可能已过期。"),
 advice: [Bilingual("Check whether {affected} can reach {detail}, and whether that process runs. Restart the subscriber if its list stays old.", "检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。")]),
 "alive": RuleWords(
-title: Bilingual("{detail} is running, but confirms no pushes from {affected}", "{detail} 仍在运行，却不确认 {affected} 的推送"),
+title: Bilingual("{detail} {ended|was running, but confirmed|is running, but confirms} no pushes from {affected}", "{detail} 仍在运行，却不确认 {affected} 的推送"),
 text: Bilingual("{count} pushes to {detail} failed in a row, so its lists may be old. It still sends requests, or {affected} would have dropped its connection.", "向 {detail} 的推送连续失败 {count} 次，其列表可能已过期。它仍在发送请求，否则 {affected} 已经断开其连接。"),
 advice: [Bilingual("Take a thread dump of that application, and look for a blocked gRPC thread. Then restart it.", "请对该应用做线程转储，查找被阻塞的 gRPC 线程，然后重启该应用。")]),
 "loopback": RuleWords(
-title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
+title: Bilingual("{affected} {ended|could not|cannot} push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
 text: Bilingual("{detail} did not answer {count} pushes from {affected}, and the node gave up. The consumers there see a change only when they ask for the list, every 10 s.", "{detail} 没有响应 {affected} 的 {count} 次推送，推送已放弃：该处的消费者只能靠每 10 秒一次的主动拉取得知变更。"),
 advice: [Bilingual("The client announces a loopback address: its host name resolves to {detail}, as in many containers. Give it its real address (the property com.alibaba.nacos.client.naming.local.ip, or /etc/hosts).", "客户端上报了回环地址：其主机名解析为 {detail}（容器中常见）。请为其指定真实地址（属性 com.alibaba.nacos.client.naming.local.ip，或 /etc/hosts）。")]),
 "udp": RuleWords(
-title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
+title: Bilingual("{affected} {ended|could not|cannot} push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
 text: Bilingual("{detail} did not answer {count} pushes from {affected}, and the node gave up. The consumers there see a change only when they ask for the list, every 10 s.", "{detail} 没有响应 {affected} 的 {count} 次推送，推送已放弃：该处的消费者只能靠每 10 秒一次的主动拉取得知变更。"),
 advice: [Bilingual("Its consumers see changes up to 10 s late. Check whether UDP packets from {affected} reach {detail} (a firewall, Docker), or use 2.x on server and client, which needs no UDP.", "其消费者最多晚 10 秒看到变更。检查 {affected} 发出的 UDP 报文能否到达 {detail}（防火墙、Docker），或把服务端和客户端都换成不依赖 UDP 的 2.x。")]),],
 falsePositives: [
@@ -992,7 +992,7 @@ title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后�
 text: Bilingual("{detail} was the last instance of {subject}, and it was deregistered. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 已注销。{subject} 的消费者在 Nacos 中找不到实例。"),
 advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
 "offline": RuleWords(
-title: Bilingual("{subject} has no instance online", "{subject} 没有在线实例"),
+title: Bilingual("{subject} {ended|had|has} no instance online", "{subject} 没有在线实例"),
 text: Bilingual("A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者在 Nacos 中找不到实例。"),
 advice: [Bilingual("Put at least one of its instances online.", "请至少将一个实例上线。")]),
 "silent": RuleWords(
@@ -1081,16 +1081,16 @@ references: ["https://github.com/alibaba/nacos/issues/9635"])
 summary: Bilingual("The sync between running nodes falls behind", "运行中的节点之间同步滞后"),
 variants: ["", "retries", "answers"],
 words: ["": RuleWords(
-title: Bilingual("Changes between {affected} arrive up to {longestMs} late", "{affected} 之间的变更最多延迟 {longestMs}"),
-text: Bilingual("{count} changes arrived late or not yet, although these nodes run and reach each other. The logs do not show what {from} is busy with.", "这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。日志未显示 {from} 在忙什么。"),
+title: Bilingual("Changes between {affected} {ended|arrived|arrive} up to {longestMs} late", "{affected} 之间的变更最多延迟 {longestMs}"),
+text: Bilingual("{count} changes arrived late{ended|| or not yet}, although these nodes {ended|ran and reached|run and reach} each other. The logs do not show what {from} is busy with.", "这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。日志未显示 {from} 在忙什么。"),
 advice: [Bilingual("Read protocol-distro.log of {from}, and take a thread dump there (tasks named distro).", "请查看 {from} 的 protocol-distro.log，并导出其线程栈（Distro 相关任务）。")]),
 "answers": RuleWords(
 title: Bilingual("{member} is down, and changes between {affected} arrive late", "{member} 已停机，{affected} 之间的变更延迟送达"),
 text: Bilingual("They reach each other, but differ about {count} {count|instance|instances}.", "这些节点互通，但对 {count} 个实例的应答不一致。"),
 advice: [Bilingual("Start {member}, or remove it from conf/cluster.conf on the other nodes.", "请启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),
 "retries": RuleWords(
-title: Bilingual("Changes between {affected} arrive up to {longestMs} late, behind the retries to {member}", "{affected} 之间的变更排在对 {member} 的重试之后，最多延迟 {longestMs}"),
-text: Bilingual("{count} changes arrived late or not yet, although these nodes run and reach each other. The same threads send to all members, and every attempt to reach {member} fails.", "这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。向所有成员发送数据的是同一组线程，而对 {member} 的每次尝试都失败。"),
+title: Bilingual("Changes between {affected} {ended|arrived|arrive} up to {longestMs} late, behind the retries to {member}", "{affected} 之间的变更排在对 {member} 的重试之后，最多延迟 {longestMs}"),
+text: Bilingual("{count} changes arrived late{ended|| or not yet}, although these nodes {ended|ran and reached|run and reach} each other. The same threads send to all members, and every attempt to reach {member} {ended|failed|fails}.", "这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。向所有成员发送数据的是同一组线程，而对 {member} 的每次尝试都失败。"),
 advice: [Bilingual("Start {member}, or remove it from conf/cluster.conf on the other nodes.", "请启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),],
 falsePositives: [
 Bilingual("A link that is very slow, but loses no member report, looks the same.", "链路很慢但成员上报没有失败时，现象相同。"),],
@@ -1198,7 +1198,7 @@ references: [])
 summary: Bilingual("The verification of a client fails again and again", "对客户端的校验反复失败"),
 variants: [""],
 words: ["": RuleWords(
-title: Bilingual("The verification of {detail} fails again and again on {affected}", "{affected} 上对 {detail} 的校验反复失败"),
+title: Bilingual("The verification of {detail} {ended|failed|fails} again and again on {affected}", "{affected} 上对 {detail} 的校验反复失败"),
 text: Bilingual("{affected} found {count} times in a row that its copy of client {detail} differs from the copy on the responsible node. It fetched a new copy each time, but the copies stayed different.", "{affected} 连续 {count} 轮发现客户端 {detail} 的副本与责任节点不一致；每次都重新获取副本，但两者仍不相同。"),
 advice: [Bilingual("Compare the instances of {detail} in the console of each node. Restart the client: the nodes then treat it as a new one. Check for two clients at the same address.", "在各节点的控制台比较 {detail} 的实例。重启该客户端，各节点会将其视为新客户端。另请检查是否有两个客户端使用同一地址。")]),],
 falsePositives: [

@@ -53,12 +53,16 @@ extension GeneratedFile {
     }
     for entry in entries {
       try reader.file.check(
-        entry.value, ["title", "ongoing", "text", "many", "manyAdvice", "advice"])
+        entry.value, ["title", "ongoing", "text", "many", "manyAdvice", "advice", "afterwards"])
     }
     var text = head(reader.file.name, "import Primitives") + enumeration(type, entries.map(\.key))
     text += "\nextension \(type) {\n"
     text += try function(
-      "texts", ["title": "title", "text": "text", "advice": "advice", "ongoingTitle": "ongoing"])
+      "texts",
+      [
+        "title": "title", "text": "text", "advice": "advice", "ongoingTitle": "ongoing",
+        "followUp": "afterwards",
+      ])
     text += try function("textsForMany", ["title": "many", "advice": "manyAdvice"])
     return GeneratedFile(path: "Sources/Wording/\(type)+Generated.swift", text: text + "}\n")
   }

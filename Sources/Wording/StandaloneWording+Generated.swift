@@ -57,10 +57,6 @@ Bilingual("The nodes' naming-server.log and naming-push.log would show how long 
 Bilingual("naming-server.log and naming-push.log would show how long the server listed it.", "naming-server.log 和 naming-push.log 可以说明服务端保留了它多久。"),
 Bilingual("The nodes' naming-server.log would show whether any was registered.", "各节点的 naming-server.log 可以说明当时是否有实例注册。"):
 Bilingual("naming-server.log would show whether any was registered.", "naming-server.log 可以说明当时是否有实例注册。"),
-Bilingual("The nodes have dropped {count} {count|instance|instances} that may still run: {names}.", "被节点移除、但可能仍在运行的实例有 {count} 个：{names}。"):
-Bilingual("The server has dropped {count} {count|instance|instances} that may still run: {names}.", "被节点移除、但可能仍在运行的实例有 {count} 个：{names}。"),
-Bilingual("A node drops an instance, or calls it unhealthy, when it no longer hears from its provider, or cannot verify its copy with the node in charge.", "节点收不到提供者的消息，或副本无法通过责任节点的校验时，会移除该实例或将其标为不健康。"):
-Bilingual("A node drops an instance, or calls it unhealthy, when it no longer hears from its provider.", "节点收不到提供者的消息时，会移除该实例或将其标为不健康。"),
 Bilingual("The access log names the sender: search it on each node for \"beat\" and that IP.", "访问日志记录了发送方：请在各节点的访问日志中搜索 \"beat\" 和该 IP。"):
 Bilingual("The access log names the sender: search it for \"beat\" and that IP.", "访问日志记录了发送方：请在访问日志中搜索 \"beat\" 和该 IP。"),
 Bilingual("The access logs of all nodes show whether the client stopped sending, or reached another node.", "各节点的访问日志可以看出是客户端停止了发送，还是心跳到了其他节点。"):

@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingHeading: String, CaseIterable, Sendable { case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`, `notRead` }
+package enum WordingHeading: String, CaseIterable, Sendable { case `report`, `summary`, `impact`, `cause`, `actions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`, `notRead`, `open`, `event` }
 
 extension WordingHeading: MessageArgument {
   package var message: Message {
@@ -13,7 +13,6 @@ extension WordingHeading: MessageArgument {
     case .`impact`: return Message(generated: Bilingual("Impact", "影响"))
     case .`cause`: return Message(generated: Bilingual("Cause", "原因"))
     case .`actions`: return Message(generated: Bilingual("Actions", "待办事项"))
-    case .`otherActions`: return Message(generated: Bilingual("Actions for the other incidents", "其余故障的待办事项"))
     case .`appendix`: return Message(generated: Bilingual("Appendix", "附录"))
     case .`findings`: return Message(generated: Bilingual("Findings in detail", "问题明细"))
     case .`input`: return Message(generated: Bilingual("Logs and clocks", "日志与时钟"))
@@ -84,6 +83,8 @@ extension WordingHeading: MessageArgument {
     case .`firstLine`: return Message(generated: Bilingual("The first line looks like", "首行形如"))
     case .`unfinished`: return Message(generated: Bilingual("Unfinished", "未完成"))
     case .`notRead`: return Message(generated: Bilingual("What was not read", "未读取的内容"))
+    case .`open`: return Message(generated: Bilingual("Still open", "尚未解决"))
+    case .`event`: return Message(generated: Bilingual("Event", "事件"))
     }
   }
 }
@@ -111,7 +112,6 @@ package struct WordingReport: MessageArgument, Hashable {
   package static func `apartFromMain`(verdict: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Apart from this incident: {verdict}", "本起故障之外：{verdict}"), ["verdict": verdict.message])) }
   package static var `allChapters`: Self { Self(message: Message(generated: Bilingual("The chapters begin with the worst incident.", "以下各章按危害从大到小排列。"))) }
   package static func `someChapters`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count|One has|The worst have} a chapter below; `--incident N` gives any other.", "下文按危害从大到小详述其中 {count} 起，其余可用 `--incident N` 查看。"), ["count": count.message])) }
-  package static var `outsideIncidents`: Self { Self(message: Message(generated: Bilingual("Tasks outside these incidents", "故障之外的待办事项"))) }
   package static var `awaitsCheck`: Self { Self(message: Message(generated: Bilingual("a check remains", "尚有事项待确认"))) }
   package static var `moreInAppendix`: Self { Self(message: Message(generated: Bilingual("`--appendix` adds all findings, operations, sync times and log coverage.", "加 `--appendix` 可附上全部发现、操作、同步耗时和日志覆盖范围。"))) }
   package static func `faultSince`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("fault {period}", "故障{period}"), ["period": period.message])) }
@@ -200,7 +200,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static func `incidentDetails`(one: any MessageArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For the details of each, use {option}; for one, {one}.", "用 {option} 查看各起故障的详情，用 {one} 只看其中一起。"), ["one": one.message, "option": option.message])) }
   package static func `omittedFailures`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, including failed requests: use {option}.", "……另有 {count} 项（含失败的请求），用 {option} 查看。"), ["count": count.message, "option": option.message])) }
   package static func `moreSteps`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("If that does not help, {option} has more.", "若仍未解决，用 {option} 查看更多。"), ["option": option.message])) }
-  package static func `taskDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For what to do, use {option}.", "处理方法，用 {option} 查看。"), ["option": option.message])) }
+  package static func `taskDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{option} has the steps for the other tasks.", "用 {option} 查看其余事项的处理方法。"), ["option": option.message])) }
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, see `-o report.html`.", "……另有 {count} 项，见 `-o report.html`。"), ["count": count.message])) }
   package static var `restarts`: Self { Self(message: Message(generated: Bilingual("Nodes were restarted one by one", "各节点依次重启"))) }
   package static func `again`(count: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" ({count} times, last {time})", "（共 {count} 次，最近一次 {time}）"), ["count": count.message, "time": time.message])) }
@@ -225,8 +225,8 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static func `failedAndDone`(nodes: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("it returned {status}, but took effect on {nodes}", "返回 {status}，但已在 {nodes} 生效"), ["nodes": nodes.message, "status": status.message])) }
   package static var `risks`: Self { Self(message: Message(generated: Bilingual("RISKS", "风险"))) }
   package static func `moreClicks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|change|changes} of this service failed too.", "该服务另有 {count} 次变更同样失败。"), ["count": count.message])) }
-  package static func `aftermath`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} problems began with that fault (use --all), for example:", "有 {count} 个问题随该故障出现（见 --all），例如："), ["count": count.message])) }
-  package static var `repairFirst`: Self { Self(message: Message(generated: Bilingual("Repair the fault first, and then check again.", "请先修复该故障，再重新检查。"))) }
+  package static func `aftermath`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} other problems come from that fault (use --all), such as this one:", "另有 {count} 个问题由该故障引起（用 --all 查看），例如："), ["count": count.message])) }
+  package static var `repairFirst`: Self { Self(message: Message(generated: Bilingual("Check them again after the repair.", "修复该故障后请重新检查。"))) }
 }
 
 package struct WordingVerdict: MessageArgument, Hashable {
@@ -242,7 +242,6 @@ package struct WordingVerdict: MessageArgument, Hashable {
   package static func `someNotOver`(count: any CountedArgument, open: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} incidents, {open} not over.", "{count} 起故障，{open} 起尚未结束。"), ["count": count.message, "open": open.message])) }
   package static func `mayNotBeOver`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|incident|incidents}, no end logged.", "{count} 起故障，日志中未见结束。"), ["count": count.message])) }
   package static func `someMayNotBeOver`(count: any CountedArgument, open: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} incidents, {open} with no end logged.", "{count} 起故障，{open} 起未见结束。"), ["count": count.message, "open": open.message])) }
-  package static func `againstRepeat`(step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("To avoid a repeat, {step}", "为避免再次发生：{step}"), ["step": step.message])) }
   package static var `incomplete`: Self { Self(message: Message(generated: Bilingual("No tasks found, but the answer is not complete.", "未发现待处理事项，但结论不完整。"))) }
   package static func `notShown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No task found, but the logs do not show all that {nodes} listed.", "未发现待处理事项，但日志未能完整显示 {nodes} 列出了什么。"), ["nodes": nodes.message])) }
   package static var `noCertainFault`: Self { Self(message: Message(generated: Bilingual("These few lines show no certain fault.", "这几行日志中没有确定的故障。"))) }
@@ -254,6 +253,11 @@ package struct WordingVerdict: MessageArgument, Hashable {
   package static var `traceMarks`: Self { Self(message: Message(generated: Bilingual("! request   + listed   ~ offline or unhealthy   - removed   x failure", "! 请求   + 进入列表   ~ 下线或不健康   - 移除   x 失败"))) }
   package static var `traceCut`: Self { Self(message: Message(generated: Bilingual("Long log lines are cut; a pipe or `-o` has them whole.", "过长的日志行已截断，用管道或 `-o` 可得到完整内容。"))) }
   package static var `traceTimes`: Self { Self(message: Message(generated: Bilingual("Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.", "相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。"))) }
+  package static func `followUp`(step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Follow-up: {step}", "后续：{step}"), ["step": step.message])) }
+  package static func `hidesTasks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("No task in this selection, but the filter hides {count} open {count|task|tasks}.", "所选范围内没有待办事项，但筛选条件隐藏了 {count} 项。"), ["count": count.message])) }
+  package static func `hiddenTasks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("That hides {count} open {count|task|tasks}.", "因此隐藏了 {count} 项待办事项。"), ["count": count.message])) }
+  package static var `listsUnseen`: Self { Self(message: Message(generated: Bilingual("These logs show no fault, but they cannot show wrong lists.", "这些日志中没有故障，但它们无法显示列表是否有误。"))) }
+  package static var `requestsUnseen`: Self { Self(message: Message(generated: Bilingual("Requests could not be seen.", "无法看到请求。"))) }
 }
 
 package struct WordingSummary: MessageArgument, Hashable {
@@ -264,16 +268,9 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `atTime`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("At {time}, {what}", "{time}，{what}"), ["time": time.message, "what": what.message])) }
   package static func `sinceTime`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Since {time}, {what}", "自 {time} 起，{what}"), ["time": time.message, "what": what.message])) }
   package static func `because`(cause: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, because {cause}", "{what}，原因：{cause}"), ["cause": cause.message, "what": what.message])) }
-  package static func `causeIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Cause: {what}", "原因：{what}"), ["what": what.message])) }
-  package static func `probableCauseIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Probable cause: {what}", "原因很可能是：{what}"), ["what": what.message])) }
-  package static func `partlyBecause`(cause: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, in part because {cause}", "{what}，原因之一：{cause}"), ["cause": cause.message, "what": what.message])) }
-  package static func `twoCauses`(cause: any MessageArgument, other: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}: some because {cause}, others because {other}", "{what}：部分是因为 {cause}，部分是因为 {other}"), ["cause": cause.message, "other": other.message, "what": what.message])) }
-  package static func `andMore`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} and {count} more", "{names} 及另外 {count} 个"), ["count": count.message, "names": names.message])) }
   package static func `probablyBecause`(cause: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, probably because {cause}", "{what}，原因很可能是：{cause}"), ["cause": cause.message, "what": what.message])) }
   package static func `possiblyBecause`(cause: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, possibly because {cause}", "{what}，原因可能是：{cause}"), ["cause": cause.message, "what": what.message])) }
-  package static func `noCause`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}; the logs do not show why", "{what}，日志未显示原因"), ["what": what.message])) }
-  package static func `andAlso`(other: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}; also, {other}", "{what}；此外，{other}"), ["other": other.message, "what": what.message])) }
-  package static func `logged`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} logged an error", "{nodes} 报错"), ["nodes": nodes.message])) }
+  package static func `logged`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} logged it once", "{nodes} 记录了一次该错误"), ["nodes": nodes.message])) }
   package static func `loggedOften`(count: any CountedArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} logged {count} errors", "{nodes} 报错 {count} 次"), ["count": count.message, "nodes": nodes.message])) }
   package static func `learnedLate`(done: any MessageArgument, nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} learned late that {what} {done}", "{what} {done}后，{nodes} 延迟生效"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
   package static func `gotItLate`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} got the change {time} late", "{nodes} 延迟 {time} 才收到变更"), ["nodes": nodes.message, "time": time.message])) }
@@ -291,7 +288,7 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `missed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it", "{nodes} 仍列出该实例"), ["nodes": nodes.message])) }
   package static func `missedFor`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it {time}", "{nodes} 仍列出该实例，{time}"), ["nodes": nodes.message, "time": time.message])) }
   package static func `atLeast`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for at least {time}", "至少持续 {time}"), ["time": time.message])) }
-  package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for {time} in all, on and off", "断断续续累计 {time}"), ["time": time.message])) }
+  package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on and off for {time}", "断断续续持续 {time}"), ["time": time.message])) }
   package static func `mayHaveMissed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"), ["nodes": nodes.message])) }
   package static func `stillListed`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
   package static func `listedSoFar`(nodes: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} it after {time}", "已过去 {time}，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
@@ -314,12 +311,12 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `backAfter`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It was back {time} later", "{time} 后实例重新上线"), ["time": time.message])) }
   package static var `notRemoved`: Self { Self(message: Message(generated: Bilingual("The request succeeded but removed nothing", "请求返回成功，但没有移除任何实例"))) }
   package static var `registeredOffline`: Self { Self(message: Message(generated: Bilingual("It was still offline when it registered again", "实例重新注册后仍处于下线状态"))) }
-  package static var `byHeartbeat`: Self { Self(message: Message(generated: Bilingual("its client kept sending heartbeats, which register a removed instance again", "其客户端仍在发送心跳，而心跳会让已移除的实例重新注册"))) }
-  package static var `byLongAbsence`: Self { Self(message: Message(generated: Bilingual("it registered again after being away longer than Nacos keeps an offline state (60 s by default)", "实例消失的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册"))) }
-  package static var `byForgetting`: Self { Self(message: Message(generated: Bilingual("it left the list and registered again, and this version then forgets the offline state", "实例从列表消失后重新注册，而该版本此时不会保留下线状态"))) }
-  package static var `byRegistration`: Self { Self(message: Message(generated: Bilingual("a client registered it again", "有客户端重新注册了它"))) }
+  package static func `byHeartbeat`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the client of {what} kept sending heartbeats, which register a removed instance again", "{what} 的客户端仍在发送心跳，而心跳会让已移除的实例重新注册"), ["what": what.message])) }
+  package static func `byLongAbsence`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} registered again after being away longer than Nacos keeps an offline state (60 s by default)", "{what} 消失的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册"), ["what": what.message])) }
+  package static func `byForgetting`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} left the list and registered again, and this version then forgets the offline state", "{what} 从列表消失后重新注册，而该版本此时不会保留下线状态"), ["what": what.message])) }
+  package static func `byRegistration`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a client registered {what} again", "有客户端重新注册了 {what}"), ["what": what.message])) }
   package static var `byOldCopy`: Self { Self(message: Message(generated: Bilingual("a node that had missed the change sent out its old copy", "未收到该变更的节点发出了旧副本"))) }
-  package static var `byMissingState`: Self { Self(message: Message(generated: Bilingual("a node got the instance without its offline state", "有节点收到了实例，却没有收到其下线状态"))) }
+  package static func `byMissingState`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a node got {what} without its offline state", "有节点收到了 {what}，却没有收到其下线状态"), ["what": what.message])) }
   package static var `byParallelChange`: Self { Self(message: Message(generated: Bilingual("a simultaneous change of the service wrote back an old list", "该服务的另一项并发变更写回了旧列表"))) }
   package static var `byGrpcClient`: Self { Self(message: Message(generated: Bilingual("an HTTP DELETE cannot remove the instance of a gRPC client", "HTTP DELETE 无法移除 gRPC 客户端的实例"))) }
   package static var `byKeptState`: Self { Self(message: Message(generated: Bilingual("Nacos keeps the offline state across a short restart", "Nacos 在短暂重启期间会保留下线状态"))) }
@@ -332,27 +329,22 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `repeated`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {count} times", "{what}，共 {count} 次"), ["count": count.message, "what": what.message])) }
   package static func `emptied`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} lost {count|its|their} last instance", "{names} 失去了最后一个实例"), ["count": count.message, "names": names.message])) }
   package static func `refilled`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, and had one again by {time}", "{what}，到 {time} 重新有了实例"), ["time": time.message, "what": what.message])) }
-  package static func `noHarm`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}; the logs show no effect on instances", "{what}，日志未显示有实例受到影响"), ["what": what.message])) }
   package static func `meanwhile`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Meanwhile, {what}", "其间，{what}"), ["what": what.message])) }
   package static func `hostTitle`(count: any CountedArgument, host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Host {host} left with its instances of {count} {count|service|services}", "主机 {host} 上 {count} 个服务的实例同时消失"), ["count": count.message, "host": host.message])) }
   package static func `hostLeft`(count: any CountedArgument, host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|service lost its|services lost their} instances on {host}", "{count} 个服务失去了 {host} 上的实例"), ["count": count.message, "host": host.message])) }
-  package static func `hostDisconnected`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, because the client on that host disconnected", "{what}，原因：该主机上的客户端断开了连接"), ["what": what.message])) }
-  package static func `hostSilent`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, because heartbeats from that host had stopped", "{what}，原因：该主机的心跳已停止"), ["what": what.message])) }
-  package static func `hostVanished`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, probably because that host or a process on it stopped", "{what}，原因很可能是：该主机或其上的进程已停止"), ["what": what.message])) }
   package static func `hostBack`(count: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|was|were} back on it after {time}", "其中 {count} 个服务在 {time} 后重新注册"), ["count": count.message, "time": time.message])) }
   package static var `hostNotBack`: Self { Self(message: Message(generated: Bilingual("None of them came back", "这些实例均未恢复"))) }
   package static func `stillEmpty`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} {count|is|are} still empty", "{names} 仍然没有实例"), ["count": count.message, "names": names.message])) }
   package static func `emptyTitle`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} {count|has|have} no instance to call", "{names} 没有可调用的实例"), ["count": count.message, "names": names.message])) }
-  package static var `stayedOffline`: Self { Self(message: Message(generated: Bilingual("Restarted instances stayed offline, because Nacos keeps that state until somebody puts them online", "重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线"))) }
+  package static var `stayedOffline`: Self { Self(message: Message(generated: Bilingual("restarted instances stayed offline, because Nacos keeps that state until somebody puts them online", "重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线"))) }
   package static func `inOutages`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} in {count} outages", "{what}，分布在 {count} 次故障中"), ["count": count.message, "what": what.message])) }
   package static var `callsNotNoticed`: Self { Self(message: Message(generated: Bilingual("a provider failed without deregistering", "提供者未注销就已失效"))) }
   package static func `callsNodeBehind`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} got an old list from its node", "{consumer} 从所连节点拿到的是旧列表"), ["consumer": consumer.message])) }
   package static func `callsDisconnected`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} had lost its connection to Nacos and kept an old list", "{consumer} 与 Nacos 断开，一直使用旧列表"), ["consumer": consumer.message])) }
   package static var `callsCached`: Self { Self(message: Message(generated: Bilingual("a load balancer used an outdated list", "负载均衡器使用了过期的列表"))) }
   package static func `callsRegistered`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos kept listing an instance that {consumer} could not call", "Nacos 仍列出一个 {consumer} 无法调通的实例"), ["consumer": consumer.message])) }
-  package static var `callsNoInstance`: Self { Self(message: Message(generated: Bilingual("the service had no usable instance", "该服务没有可用实例"))) }
+  package static func `callsNoInstance`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} had no usable instance", "{service} 没有可用实例"), ["service": service.message])) }
   package static func `next`(step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Next step: {step}.", "下一步：{step}。"), ["step": step.message])) }
-  package static func `nextTwo`(other: any MessageArgument, step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Next steps: {step}; then {other}.", "下一步：{step}；然后，{other}。"), ["other": other.message, "step": step.message])) }
   package static var `openPort`: Self { Self(message: Message(generated: Bilingual("open that port between all nodes", "在所有节点之间放通该端口"))) }
   package static func `checkHost`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("check {host}, and start what should run there", "检查 {host}，并启动应在其上运行的服务"), ["host": host.message])) }
   package static func `findOutHost`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("unless this was planned, find out what happened on {host}", "若非计划内操作，查明 {host} 上发生了什么"), ["host": host.message])) }
@@ -365,8 +357,23 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `checkRaftPort`(nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("keep {what} running, and check the raft port of {nodes} (7848 by default)", "先不要停止 {what}，并检查 {nodes} 的 Raft 端口（默认 7848）"), ["nodes": nodes.message, "what": what.message])) }
   package static var `checkIfOver`: Self { Self(message: Message(generated: Bilingual("check whether the error still occurs", "确认该错误是否仍在出现"))) }
   package static var `checkRequest`: Self { Self(message: Message(generated: Bilingual("check the names, the login and the API version in the request", "核对请求中的名称、登录信息和 API 版本"))) }
-  package static func `andEmptied`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {count} {count|service|services} emptied", "{what}，{count} 个服务被清空"), ["count": count.message, "what": what.message])) }
+  package static func `andEmptied`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {count} {count|service|services} emptied", "{what}，{count} 个服务无可用实例"), ["count": count.message, "what": what.message])) }
   package static func `also`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Also, {what}", "此外，{what}"), ["what": what.message])) }
+  package static func `causeIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Cause: {what}", "原因：{what}"), ["what": what.message])) }
+  package static func `probableCauseIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Probable cause: {what}", "原因很可能是：{what}"), ["what": what.message])) }
+  package static func `possibleCauseIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Possible cause: {what}", "原因可能是：{what}"), ["what": what.message])) }
+  package static func `ofIncident`(number: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Incident {number}. {what}", "第 {number} 起故障。{what}"), ["number": number.message, "what": what.message])) }
+  package static var `noCause`: Self { Self(message: Message(generated: Bilingual("The logs do not show the cause", "日志未显示原因"))) }
+  package static func `partlyBecause`(cause: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, in part because {cause}", "{what}，原因之一：{cause}"), ["cause": cause.message, "what": what.message])) }
+  package static func `allFailedBecause`(cause: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("They failed because {cause}", "失败原因：{cause}"), ["cause": cause.message])) }
+  package static func `someFailedBecause`(cause: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Some failed because {cause}", "部分调用的失败原因：{cause}"), ["cause": cause.message])) }
+  package static func `butThen`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("But {what}", "但 {what}"), ["what": what.message])) }
+  package static func `thenNext`(step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Then {step}.", "然后，{step}。"), ["step": step.message])) }
+  package static var `noHarm`: Self { Self(message: Message(generated: Bilingual("The logs show no effect on instances", "日志未显示有实例受到影响"))) }
+  package static func `downtimes`(times: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Each node was away in turn: {times}", "各节点依次停止服务：{times}"), ["times": times.message])) }
+  package static func `hostDisconnected`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the client on {host} disconnected", "{host} 上的客户端断开了连接"), ["host": host.message])) }
+  package static func `hostSilent`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats from {host} had stopped", "{host} 的心跳已停止"), ["host": host.message])) }
+  package static func `hostVanished`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{host} or a process on it stopped", "{host} 或其上的进程已停止"), ["host": host.message])) }
 }
 
 package enum WordingDone: String, CaseIterable, Sendable { case `offline`, `oneOffline`, `unloggedOffline`, `oneUnloggedOffline`, `online`, `delete`, `removed`, `deregister`, `zeroWeight`, `register`, `expire` }
@@ -640,7 +647,7 @@ package struct WordingNote: MessageArgument, Hashable {
   package static func `operationBoth`(asked: any MessageArgument, executed: any MessageArgument, kind: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{kind} of {what}, received by {asked}, executed by {executed}", "{what} {kind}，由 {asked} 接收、{executed} 执行"), ["asked": asked.message, "executed": executed.message, "kind": kind.message, "what": what.message])) }
   package static func `operationUnplaced`(kind: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{kind} of {what}", "{what} {kind}"), ["kind": kind.message, "what": what.message])) }
   package static func `by`(who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("by {who}", "操作者 {who}"), ["who": who.message])) }
-  package static func `via`(way: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("through the {way}", "来源：{way}"), ["way": way.message])) }
+  package static func `via`(way: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("through {way}", "来源：{way}"), ["way": way.message])) }
   package static func `weightSet`(to: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("weight {to}", "权重 {to}"), ["to": to.message])) }
   package static func `weightChanged`(from: any MessageArgument, to: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("weight {from} → {to}", "权重 {from} → {to}"), ["from": from.message, "to": to.message])) }
   package static func `inEffect`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("took effect {time}", "{time}生效"), ["time": time.message])) }
@@ -669,6 +676,10 @@ package struct WordingNote: MessageArgument, Hashable {
   package static func `closed`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("until {time}", "至 {time}"), ["time": time.message])) }
   package static func `count`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count}×", "{count} 次"), ["count": count.message])) }
   package static func `causeWithReason`(cause: any MessageArgument, reason: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{cause}, {reason}", "{cause}。依据：{reason}"), ["cause": cause.message, "reason": reason.message])) }
+  package static func `andRest`(all: any MessageArgument, names: any MessageArgument, rest: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} +{rest}", "{names} 等 {all} 个"), ["all": all.message, "names": names.message, "rest": rest.message])) }
+  package static func `andMore`(all: any MessageArgument, names: any MessageArgument, rest: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} and {rest} more", "{names} 等 {all} 个"), ["all": all.message, "names": names.message, "rest": rest.message])) }
+  package static func `andMoreServices`(all: any MessageArgument, names: any MessageArgument, rest: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{names} and {rest} more {rest|service|services}", "{names} 等 {all} 个服务"), ["all": all.message, "names": names.message, "rest": rest.message])) }
+  package static func `either`(last: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} or {last}", "{names} 或 {last}"), ["last": last.message, "names": names.message])) }
 }
 
 package struct WordingScope: MessageArgument, Hashable {
@@ -701,6 +712,7 @@ package struct WordingScope: MessageArgument, Hashable {
   package static func `unreadMembers`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.", "未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。"), ["count": count.message])) }
   package static func `withValues`(says: any MessageArgument, values: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{says}: {values}", "{says}：{values}"), ["says": says.message, "values": values.message])) }
   package static var `onlyCollections`: Self { Self(message: Message(generated: Bilingual("The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.", "GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。"))) }
+  package static func `noNamingLogs`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No naming log of {nodes} was read. Add naming-server.log and naming-push.log.", "未读取到 {nodes} 的 naming 日志。请加上 naming-server.log 和 naming-push.log。"), ["nodes": nodes.message])) }
 }
 
 package struct WordingCoverage: MessageArgument, Hashable {
@@ -794,6 +806,21 @@ extension Operation.RequestChannel: MessageArgument {
     case .`grpc`: return Message(generated: Bilingual("gRPC", "gRPC"))
     case .`unlogged`: return Message(generated: Bilingual("not logged", "未记录"))
     case .`server`: return Message(generated: Bilingual("server", "服务端"))
+    }
+  }
+}
+
+package enum WordingChannel: String, CaseIterable, Sendable { case `console`, `openAPI`, `client`, `grpc`, `server`, `unlogged` }
+
+extension WordingChannel: MessageArgument {
+  package var message: Message {
+    switch self {
+    case .`console`: return Message(generated: Bilingual("the console", "控制台"))
+    case .`openAPI`: return Message(generated: Bilingual("the open API", "Open API"))
+    case .`client`: return Message(generated: Bilingual("the client", "客户端"))
+    case .`grpc`: return Message(generated: Bilingual("gRPC", "gRPC"))
+    case .`server`: return Message(generated: Bilingual("the server", "服务端"))
+    case .`unlogged`: return Message(generated: Bilingual("a request that was not logged", "未记录的请求"))
     }
   }
 }
@@ -1021,7 +1048,6 @@ extension EvidenceVerification.LineStatus: MessageArgument {
 
 package struct WordingImpact: MessageArgument, Hashable {
   package let message: Message
-  package static func `upTo`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("up to {duration}", "最长 {duration}"), ["duration": duration.message])) }
   package static func `oneOf`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("an instance of {service}", "{service} 的一个实例"), ["service": service.message])) }
   package static func `consumersKept`(duration: any MessageArgument, instance: any MessageArgument, names: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{names|Consumer|Consumers} {names} wrongly listed {instance} {duration}.", "{instance} 残留在消费者 {names} 的列表中，{duration}。"), ["duration": duration.message, "instance": instance.message, "names": names.message])) }
   package static func `consumersKeep`(instance: any MessageArgument, names: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{names|Consumer|Consumers} {names} still {names|lists|list} {instance}.", "消费者 {names} 至今仍保留着 {instance}。"), ["instance": instance.message, "names": names.message])) }
@@ -1046,7 +1072,7 @@ package struct WordingImpact: MessageArgument, Hashable {
   package static var `callsUnknown`: Self { Self(message: Message(generated: Bilingual("Failed calls: unknown; add the logs of consumers.", "调用是否失败：未知，需补充消费者的日志。"))) }
   package static var `noCalls`: Self { Self(message: Message(generated: Bilingual("The given application logs show no failed call in this incident.", "所提供的应用日志中，没有与本次故障相关的调用失败。"))) }
   package static func `clientsCut`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The gRPC clients got no updates {duration}. A disconnected consumer keeps its last list, so calls may have continued. HTTP instances do not use that port.", "gRPC 客户端收不到更新，{duration}。断开的消费者会沿用最后一份列表，因此调用可能并未中断。HTTP 实例不使用该端口。"), ["duration": duration.message])) }
-  package static func `emptyNamespaces`(shares: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Emptied services by namespace: {shares}.", "被清空的服务按命名空间分布：{shares}。"), ["shares": shares.message])) }
+  package static func `emptyNamespaces`(shares: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Emptied services by namespace: {shares}.", "无可用实例的服务按命名空间分布：{shares}。"), ["shares": shares.message])) }
   package static func `inNamespace`(count: any CountedArgument, name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} in {name}", "{name} {count} 个"), ["count": count.message, "name": name.message])) }
   package static func `unnamedHosts`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Not counted: no line names the instances of {count} dead {count|host|hosts}: {names}.", "另有 {count} 台已宕机主机的实例在日志中没有记录，未计入上述数字：{names}。"), ["count": count.message, "names": names.message])) }
   package static var `atLeast`: Self { Self(message: Message(generated: Bilingual("These counts are minimums: an instance that registered before the logs begin may have no line.", "以上数字是下限：日志开始前注册的实例可能没有留下任何记录。"))) }
@@ -1078,7 +1104,7 @@ package struct WordingRootCause: MessageArgument, Hashable {
   package static func `sync`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("slow sync (every node applied the change of {instance} in the usual time)", "并非同步缓慢（{instance} 的变更在各节点上均按时生效）"), ["instance": instance.message])) }
   package static func `failedRequest`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a failed request ({node} accepted it)", "并非请求失败（{node} 已接受该请求）"), ["node": node.message])) }
   package static func `networkUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs do not say what broke the network of {nodes}.", "仅凭日志无法确定 {nodes} 网络中断的原因。"), ["nodes": nodes.message])) }
-  package static func `stopUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not name who or what stopped {nodes}.", "Nacos 日志未记录 {nodes} 停机的操作者或触发原因。"), ["nodes": nodes.message])) }
+  package static func `stopUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs do not show who or what stopped {nodes}.", "日志未记录 {nodes} 停机的操作者或触发原因。"), ["nodes": nodes.message])) }
   package static func `stallUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.", "仅凭 Nacos 日志无法确定 {nodes} 的停顿源于 JVM、容器还是主机。"), ["nodes": nodes.message])) }
   package static func `notNoticed`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("An instance of {service} that stops without deregistering stays listed until its heartbeats or its connection time out.", "{service} 的实例若未注销就停止，会一直留在列表中，直到心跳或连接超时。"), ["service": service.message])) }
   package static func `nodeLagged`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} gets its list from one node, and so lags whenever that node does.", "{consumer} 只从一个节点获取列表，该节点滞后时它也随之滞后。"), ["consumer": consumer.message])) }
@@ -1156,8 +1182,6 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `downEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is up again", "{nodes} 重新启动完成"), ["nodes": nodes.message])) }
   package static func `slow`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} slows down", "{nodes} 开始变慢"), ["nodes": nodes.message])) }
   package static func `slowEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} runs at normal speed again", "{nodes} 恢复正常速度"), ["nodes": nodes.message])) }
-  package static func `problem`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the fault begins: {what}", "故障开始：{what}"), ["what": what.message])) }
-  package static func `problemEnds`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the fault that began at {time} ends", "{time} 开始的故障结束"), ["time": time.message])) }
   package static func `logHole`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a log of {nodes} breaks off", "{nodes} 的一份日志中断"), ["nodes": nodes.message])) }
   package static func `logHoleEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} writes that log again", "{nodes} 恢复写入该日志"), ["nodes": nodes.message])) }
   package static func `misconfigured`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the settings of {nodes} conflict with the cluster", "{nodes} 的配置与集群不符"), ["nodes": nodes.message])) }
@@ -1203,8 +1227,6 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `emptied`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has no instance online any more", "{service} 的在线实例数降为 0"), ["service": service.message])) }
   package static func `refilled`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has an instance online again", "{service} 重新有实例上线"), ["service": service.message])) }
   package static func `firstSign`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the logs show: {what}", "日志显示：{what}"), ["what": what.message])) }
-  package static func `lastSign`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("last sign of the problem that began at {time}", "{time} 开始的问题最后一次出现"), ["time": time.message])) }
-  package static func `logsEnd`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the logs end, and show no full recovery from the problem of {time}", "日志结束，未见 {time} 开始的问题完全恢复"), ["time": time.message])) }
   package static func `moreUntil`(count: any CountedArgument, time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (and {count} more like this until {time})", "{what}（到 {time} 为止另有 {count} 次类似情况）"), ["count": count.message, "time": time.message, "what": what.message])) }
   package static func `moreSince`(count: any CountedArgument, time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (and {count} more like this since {time})", "{what}（自 {time} 起另有 {count} 次类似情况）"), ["count": count.message, "time": time.message, "what": what.message])) }
   package static func `hostReturns`(count: any CountedArgument, host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} on {host} {count|is|are} back", "{host} 上的 {count} 个实例已恢复"), ["count": count.message, "host": host.message])) }
@@ -1222,23 +1244,26 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `wrongEnds`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the wrong listing of {instance} ends", "{instance} 的列表错误消除"), ["instance": instance.message])) }
   package static var `staleEnds`: Self { Self(message: Message(generated: Bilingual("the last stale listing ends", "最后一处残留消除"))) }
   package static var `missingEnds`: Self { Self(message: Message(generated: Bilingual("no running instance is missing any more", "运行中的实例均不再缺失"))) }
-  package static func `lastEmptied`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("the last of {count} services becomes empty", "{count} 个服务中的最后一个被清空"), ["count": count.message])) }
-  package static func `emptiedOn`(node: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} becomes empty on {node}", "{service} 在 {node} 上被清空"), ["node": node.message, "service": service.message])) }
+  package static func `emptiedOn`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has no healthy instance {nodes}", "{service} {nodes}无可用实例"), ["nodes": nodes.message, "service": service.message])) }
+  package static func `lastSign`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("last sign of it: {what}", "最后一次出现：{what}"), ["what": what.message])) }
+  package static var `logsEnd`: Self { Self(message: Message(generated: Bilingual("the logs end, and the incident is not over", "日志结束，故障尚未结束"))) }
+  package static func `networkEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests to and from {nodes} work again", "与 {nodes} 之间的请求恢复正常"), ["nodes": nodes.message])) }
+  package static var `majorityBack`: Self { Self(message: Message(generated: Bilingual("a majority of the nodes runs again", "多数节点恢复运行"))) }
+  package static func `filesEnd`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} can open files and connections again", "{nodes} 又能打开文件和连接"), ["nodes": nodes.message])) }
+  package static func `databaseBack`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|reaches|reach} the database again", "{nodes} 重新连上数据库"), ["nodes": nodes.message])) }
+  package static func `diskEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} can write to its disk again", "{nodes} 恢复写入磁盘"), ["nodes": nodes.message])) }
+  package static func `lookupEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} resolves the names of its peers again", "{nodes} 恢复解析其他节点的主机名"), ["nodes": nodes.message])) }
+  package static func `oldModeEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} leaves 1.x mode", "{nodes} 退出 1.x 模式"), ["nodes": nodes.message])) }
+  package static func `troubleEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|shows|show} no more signs of trouble", "{nodes} 不再有异常迹象"), ["nodes": nodes.message])) }
+  package static var `instancesBack`: Self { Self(message: Message(generated: Bilingual("the instances are registered again", "实例重新注册"))) }
+  package static func `event`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}", "{what}"), ["what": what.message])) }
 }
 
 package struct WordingAction: MessageArgument, Hashable {
   package let message: Message
-  package static var `now`: Self { Self(message: Message(generated: Bilingual("Now:", "立即："))) }
-  package static var `check`: Self { Self(message: Message(generated: Bilingual("Check now:", "立即确认："))) }
-  package static func `nowFor`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Now, for {names}:", "立即处理 {names}："), ["names": names.message])) }
-  package static func `checkFor`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Check {names} now:", "立即确认 {names}："), ["names": names.message])) }
-  package static func `reason`(text: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Reason: {text}", "原因：{text}"), ["text": text.message])) }
   package static var `allAddresses`: Self { Self(message: Message(generated: Bilingual("Give every client the addresses of all nodes, or of a load balancer, so that it can switch when one stops.", "为每个客户端配置全部节点或负载均衡器的地址，使其在节点停机时能够切换。"))) }
-  package static var `next`: Self { Self(message: Message(generated: Bilingual("Next:", "随后："))) }
-  package static var `prevent`: Self { Self(message: Message(generated: Bilingual("Prevent:", "预防："))) }
   package static func `commandsDeferred`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("`--appendix` adds the {count} commands.", "加 `--appendix` 可列出这 {count} 条命令。"), ["count": count.message])) }
   package static func `checkHost`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Find out what happened on {host}.", "请查明 {host} 上发生了什么。"), ["host": host.message])) }
-  package static func `checkPort`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Find out which firewall rule or network change blocked the port of {nodes}.", "请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。"), ["nodes": nodes.message])) }
   package static var `confirmOffline`: Self { Self(message: Message(generated: Bilingual("Before you stop an instance, check that no node lists it (\"nacoscope status\").", "停止实例之前，先确认该实例在所有节点上都已不在线（“nacoscope status”）。"))) }
   package static var `offlineNotDelete`: Self { Self(message: Message(generated: Bilingual("In scripts and runbooks, take running instances offline, and delete only stopped ones.", "在脚本和操作手册中，运行中的实例只做下线，停止后才删除。"))) }
   package static var `recheckOffline`: Self { Self(message: Message(generated: Bilingual("Do not rely on an offline for long: stop the instance, or check it after each restart or reconnection.", "不要长期依赖下线状态：请停止该实例，或在每次重启、重连之后重新确认。"))) }
@@ -1249,7 +1274,6 @@ package struct WordingAction: MessageArgument, Hashable {
   package static var `waitForLoad`: Self { Self(message: Message(generated: Bilingual("Send clients to a restarted node only when it lists all instances again.", "等重启的节点重新列出全部实例后，再接入客户端流量。"))) }
   package static var `alertOnConnections`: Self { Self(message: Message(generated: Bilingual("Alert when the number of client connections falls suddenly.", "为客户端连接数骤降配置告警。"))) }
   package static var `retryOffline`: Self { Self(message: Message(generated: Bilingual("Make deployment scripts check the result of an offline, and repeat one that failed.", "让发布脚本检查下线请求的结果，失败时重试。"))) }
-  package static func `checkClientPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Find the changes to firewalls or load balancers for port {port}.", "查找涉及 {port} 端口的防火墙或负载均衡器变更。"), ["port": port.message])) }
   package static func `checkConsumers`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Look for failed calls in the logs of consumers ({time}).", "在消费者的日志中查找失败的调用（{time}）。"), ["time": time.message])) }
   package static func `timeOfFault`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The fault was at {time}", "故障时段为 {time}"), ["time": time.message])) }
   package static var `readVerifications`: Self { Self(message: Message(generated: Bilingual("Look for failed verifications in protocol-distro.log, and for late heartbeats in naming-event.log.", "在 protocol-distro.log 中查找校验失败的记录，在 naming-event.log 中查找心跳超时的记录。"))) }
@@ -1468,7 +1492,7 @@ package struct WordingTrace: MessageArgument, Hashable {
   package let message: Message
   package static func `kind`(id: any MessageArgument, name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{id}", "{name}"), ["id": id.message, "name": name.message])) }
   package static var `write`: Self { Self(message: Message(generated: Bilingual("write", "写请求"))) }
-  package static func `via`(way: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", through the {way}", "，来源：{way}"), ["way": way.message])) }
+  package static func `via`(way: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", through {way}", "，来源：{way}"), ["way": way.message])) }
   package static func `executed`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", executed by {node}", "，由 {node} 执行"), ["node": node.message])) }
   package static func `forwarded`(asked: any MessageArgument, node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", received by {asked}, executed by {node}", "，由 {asked} 接收、{node} 执行"), ["asked": asked.message, "node": node.message])) }
   package static func `status`(status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", status {status}", "，状态码 {status}"), ["status": status.message])) }
@@ -1490,36 +1514,62 @@ package struct WordingHarm: MessageArgument, Hashable {
   package static func `earlierListings`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} earlier wrong {count|listing|listings}.", "更早还有 {count} 段列表错误，加 --all 查看。"), ["count": count.message])) }
   package static func `moreInstances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} more {count|instance|instances}.", "另有 {count} 个实例，加 --all 查看。"), ["count": count.message])) }
   package static func `service`(count: any CountedArgument, name: any MessageArgument, wrong: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs name {count} {count|instance|instances} of {name}, and show a wrong listing for {wrong}.", "日志中出现了 {name} 的 {count} 个实例，其中 {wrong} 个曾出现列表错误。"), ["count": count.message, "name": name.message, "wrong": wrong.message])) }
-  package static func `empty`(nodes: any MessageArgument, period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Empty on {nodes} ({period}): none of them was listed as healthy.", "在 {nodes} 上被清空（{period}）：没有健康实例。"), ["nodes": nodes.message, "period": period.message])) }
-  package static func `wereMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {who|was|were} running, but missing {nodes} {time}", "{who}仍在运行，却{nodes}缺失，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
-  package static func `lastEnded`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The last wrong listing of this incident ended at {time}", "本次故障的最后一处列表错误于 {time} 消除"), ["time": time.message])) }
+  package static func `empty`(nodes: any MessageArgument, period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Empty on {nodes} ({period}): none of them was listed as healthy.", "在 {nodes} 上无可用实例（{period}）：没有健康实例。"), ["nodes": nodes.message, "period": period.message])) }
+  package static func `lastEnded`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The last wrong listing ended at {time}", "最后一处列表错误于 {time} 消除"), ["time": time.message])) }
   package static func `listedWrongly`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The lists are wrong about {count} {count|instance|instances}.", "{count} 个实例的列表状态有误。"), ["count": count.message])) }
   package static func `isProbablyDead`(name: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} is probably dead, but is listed on {nodes}.", "{name} 很可能已停止，却仍在 {nodes} 的列表中。"), ["name": name.message, "nodes": nodes.message])) }
   package static func `isStale`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} has stopped, but has stayed listed on {nodes} for {time}.", "{name} 已停止，却在 {nodes} 上残留了 {time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `isMissing`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} is running, but has been missing on {nodes} for {time}.", "{name} 正在运行，却已在 {nodes} 上缺失 {time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `mayBeStale`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have kept listing an instance of {service}", "{nodes} 可能仍列出了 {service} 的一个实例"), ["nodes": nodes.message, "service": service.message])) }
-  package static func `wereStale`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} stayed listed {nodes} {time} after their offline or stop", "{who}下线或停止后仍残留{nodes}，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
-  package static func `wasEmpty`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} had no healthy instance {nodes} {time}.", "{name} {nodes}没有健康实例，{time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
-  package static func `wereEmpty`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} services had no healthy instance {nodes} {time}: {names}.", "{count} 个服务{nodes}没有健康实例，{time}：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message, "time": time.message])) }
-  package static func `ofService`(name: any MessageArgument, share: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{share} of {name}", "{name} 的 {share}"), ["name": name.message, "share": share.message])) }
-  package static func `ofServices`(count: any CountedArgument, share: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{share} in {count} services", "{count} 个服务的 {share}"), ["count": count.message, "share": share.message])) }
-  package static func `share`(count: any CountedArgument, total: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} of {total} instances", "{total} 个实例中，有 {count} 个"), ["count": count.message, "total": total.message])) }
   package static func `instances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances}", "{count} 个实例"), ["count": count.message])) }
   package static var `onAllNodes`: Self { Self(message: Message(generated: Bilingual("on all nodes", "在所有节点上"))) }
-  package static var `onSomeNodes`: Self { Self(message: Message(generated: Bilingual("on one or more nodes", "在至少一个节点上"))) }
+  package static var `onSomeNodes`: Self { Self(message: Message(generated: Bilingual("on some nodes", "在部分节点上"))) }
   package static func `onNodes`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on {nodes}", "在 {nodes} 上"), ["nodes": nodes.message])) }
-  package static func `onSomeOf`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on one or more of {nodes}", "在 {nodes} 中的至少一个节点上"), ["nodes": nodes.message])) }
   package static func `lasting`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for {time}", "持续 {time}"), ["time": time.message])) }
-  package static func `lastingUpTo`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for up to {time}", "最长持续 {time}"), ["time": time.message])) }
-  package static func `soFar`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} so far", "{time}（尚未结束）"), ["time": time.message])) }
-  package static func `inAll`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} in all", "{time}（多次累计）"), ["time": time.message])) }
-  package static func `stillWrong`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance is|instances are} still listed wrongly: {names}", "仍有 {count} 个实例的列表状态有误：{names}"), ["count": count.message, "names": names.message])) }
-  package static var `title`: Self { Self(message: Message(generated: Bilingual("The instance lists were wrong", "实例列表有误"))) }
-  package static func `example`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For example, {what}", "例如：{what}"), ["what": what.message])) }
   package static func `recovery`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Raft needed until {time} to recover", "Raft 直到 {time} 才完全恢复"), ["time": time.message])) }
-  package static var `someNodes`: Self { Self(message: Message(generated: Bilingual("some nodes", "部分节点"))) }
-  package static func `onAtLeast`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on {nodes} (some also elsewhere)", "在 {nodes} 等节点上"), ["nodes": nodes.message])) }
-  package static func `keptListing`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {name} {time} after its offline or stop.", "{name} 下线或停止后仍残留在 {nodes} 上，{time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
+  package static var `title`: Self { Self(message: Message(generated: Bilingual("The instance lists were wrong", "实例列表有误"))) }
+  package static func `between`(longest: any MessageArgument, shortest: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{shortest} to {longest}", "{shortest} 至 {longest}"), ["longest": longest.message, "shortest": shortest.message])) }
+  package static func `about`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("about {time}", "约 {time}"), ["time": time.message])) }
+}
+
+package struct WordingFate: MessageArgument, Hashable {
+  package let message: Message
+  package static func `offline`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} offline instances", "{count} 个已下线的实例"), ["count": count.message])) }
+  package static func `stopped`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} stopped instances", "{count} 个已停止的实例"), ["count": count.message])) }
+  package static func `withdrawn`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} stopped or offline instances", "{count} 个已停止或下线的实例"), ["count": count.message])) }
+  package static func `running`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} running instances", "{count} 个运行中的实例"), ["count": count.message])) }
+  package static func `services`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} services", "{count} 个服务"), ["count": count.message])) }
+  package static func `ofService`(name: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} of {name}", "{name} 的 {who}"), ["name": name.message, "who": who.message])) }
+  package static func `wereStale`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} stayed listed {nodes}{time}", "{who}仍残留{nodes}{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `areStale`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} are still listed {nodes}{time}", "{who}目前仍残留{nodes}{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `wasStale`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} stayed listed {nodes}{time} after its offline or stop", "{who}下线或停止后仍残留{nodes}{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `isStale`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} is stopped or offline, but still listed {nodes}{time}", "{who}已停止或下线，目前仍残留{nodes}{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `wereMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} were missing {nodes}{time}", "{who}{nodes}缺失{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `areMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} are missing {nodes}{time}", "{who}目前{nodes}缺失{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `wasMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} was running, but missing {nodes}{time}", "{who}仍在运行，却{nodes}缺失{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `isMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} is running, but missing {nodes}{time}", "{who}正在运行，却{nodes}缺失{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `wereEmpty`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} had no healthy instance {nodes}{time}", "{who}曾{nodes}无可用实例{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `areEmpty`(nodes: any MessageArgument, time: any MessageArgument, who: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {who|has|have} no healthy instance {nodes}{time}", "{who}目前{nodes}无可用实例{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `lasting`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" {time}", "，{time}"), ["time": time.message])) }
+  package static func `since`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" (since {time})", "（自 {time} 起）"), ["time": time.message])) }
+  package static func `others`(count: any CountedArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("So did {count} more {nodes}{time}", "另有 {count} 个{nodes}也是如此{time}"), ["count": count.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `othersMissing`(count: any CountedArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("So {count|was|were} {count} more {nodes}{time}", "另有 {count} 个{nodes}也是如此{time}"), ["count": count.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `earlier`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|is|are} right again", "另有 {count} 个已恢复"), ["count": count.message])) }
+  package static func `longest`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Longest: {time} ({name} {nodes})", "最长 {time}（{name}，{nodes}）"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `side`(count: any CountedArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {nodes}", "{count} 个{nodes}"), ["count": count.message, "nodes": nodes.message])) }
+  package static func `sides`(parts: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("({parts})", "（{parts}）"), ["parts": parts.message])) }
+}
+
+extension HarmKind: MessageArgument {
+  package var message: Message {
+    switch self {
+    case .`calls`: return Message(generated: Bilingual("Calls", "调用"))
+    case .`empty`: return Message(generated: Bilingual("Empty", "无实例"))
+    case .`stale`: return Message(generated: Bilingual("Stale", "残留"))
+    case .`missing`: return Message(generated: Bilingual("Missing", "缺失"))
+    case .`dropped`: return Message(generated: Bilingual("Dropped", "被移除"))
+    }
+  }
 }
 
 package struct WordingDrops: MessageArgument, Hashable {
@@ -1528,10 +1578,11 @@ package struct WordingDrops: MessageArgument, Hashable {
   package static func `atLeast`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("at least {count}", "至少 {count}"), ["count": count.message])) }
   package static func `isEmpty`(name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} has no instance.", "{name} 无可用实例。"), ["name": name.message])) }
   package static func `areEmpty`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|service has|services have} no instance: {names}.", "{count} 个服务无可用实例：{names}。"), ["count": count.message, "names": names.message])) }
-  package static func `areDropped`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The nodes have dropped {count} {count|instance|instances} that may still run: {names}.", "被节点移除、但可能仍在运行的实例有 {count} 个：{names}。"), ["count": count.message, "names": names.message])) }
+  package static func `areDropped`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance was|instances were} dropped, and may still run: {names}.", "{count} 个实例已被移除，但可能仍在运行：{names}。"), ["count": count.message, "names": names.message])) }
   package static func `lost`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} that the fault cut off did not come back: {names}.", "有 {count} 个实例因故障失联，此后未再恢复：{names}。"), ["count": count.message, "names": names.message])) }
   package static func `title`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}; {count} {count|instance|instances} dropped", "{what}，{count} 个实例被移除"), ["count": count.message, "what": what.message])) }
   package static func `andEmpty`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {count} {count|service|services} empty", "{what}，{count} 个服务无可用实例"), ["count": count.message, "what": what.message])) }
+  package static func `isEmptySince`(name: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} has no instance (since {time}).", "{name} 无可用实例（自 {time} 起）。"), ["name": name.message, "time": time.message])) }
 }
 
 package enum WordingMechanism: String, CaseIterable, Sendable { case `oldConnection`, `offlineNotReceived`, `removalNotReceived`, `registrationNotReceived`, `cameBack`, `requestFailed`, `droppedWhileAlive`, `notLoaded`, `unknown`, `deadConnection`, `copyFailed`, `registrationFailed`, `oldStore` }
@@ -1581,35 +1632,40 @@ extension WordingStage {
 
 package struct WordingMechanismCause: MessageArgument, Hashable {
   package let message: Message
-  package static var `oldConnection`: Self { Self(message: Message(generated: Bilingual("When a node fails or stops, its providers reconnect to another. The peers keep their copies of the old connections for about three minutes, and with them any instance that stops in that time.", "节点故障或停机后，其上的提供者会重连到其他节点，但旧连接的副本还会保留约三分钟；在此期间停止的实例因此留在列表中。"))) }
-  package static func `offlineNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A node gets offline states only through Raft, and they did not reach {nodes} in time.", "上下线状态只通过 Raft 同步，而 {nodes} 没有及时收到。"), ["nodes": nodes.message])) }
-  package static func `changeNotCopied`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Each node answers from its own copy of the list, and Distro did not bring the offline state to {nodes} in time.", "每个节点都用自己的列表副本应答，而 Distro 没有及时把上下线状态同步到 {nodes}。"), ["nodes": nodes.message])) }
-  package static func `removalNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Each node answers from its own copy of the list, and the removal did not reach {nodes} in time.", "每个节点都用自己的列表副本应答，而注销没有及时同步到 {nodes}。"), ["nodes": nodes.message])) }
-  package static func `registrationNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A provider registers with one node, which copies it to the others. The copy did not reach {nodes} in time.", "提供者只向一个节点注册，再由该节点同步给其他节点，而 {nodes} 没有及时收到。"), ["nodes": nodes.message])) }
+  package static func `oldConnection`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept copies of connections that the providers had replaced. After a node fails or stops, these stay for about three minutes, and with them any instance that stops.", "{nodes} 保留了提供者旧连接的副本。节点故障或停机后，这些副本会保留约三分钟，在此期间停止的实例因此留在列表中。"), ["nodes": nodes.message])) }
+  package static func `offlineNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The offline state did not reach {nodes} in time. A node gets it only through Raft.", "上下线状态没有及时同步到 {nodes}。该状态只通过 Raft 同步。"), ["nodes": nodes.message])) }
+  package static func `changeNotCopied`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Distro did not bring the offline state to {nodes} in time.", "Distro 没有及时把上下线状态同步到 {nodes}。"), ["nodes": nodes.message])) }
+  package static func `removalNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The removal did not reach {nodes} in time.", "注销没有及时同步到 {nodes}。"), ["nodes": nodes.message])) }
+  package static func `registrationNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The registration did not reach {nodes} in time. A provider registers with one node, which copies it to the others.", "注册没有及时同步到 {nodes}。提供者只向一个节点注册，再由该节点同步给其他节点。"), ["nodes": nodes.message])) }
   package static var `cameBack`: Self { Self(message: Message(generated: Bilingual("The offline or removal had taken effect, and was undone later.", "下线或注销本已生效，后来又被撤销。"))) }
   package static var `requestFailed`: Self { Self(message: Message(generated: Bilingual("The offline or removal failed, or changed nothing.", "下线或注销请求失败，或没有产生效果。"))) }
-  package static var `droppedWhileAlive`: Self { Self(message: Message(generated: Bilingual("A node drops an instance, or calls it unhealthy, when it no longer hears from its provider, or cannot verify its copy with the node in charge.", "节点收不到提供者的消息，或副本无法通过责任节点的校验时，会移除该实例或将其标为不健康。"))) }
   package static func `notLoaded`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("After a restart, {nodes} answered before all instances were loaded.", "{nodes} 重启后，尚未加载完全部实例就开始应答。"), ["nodes": nodes.message])) }
   package static var `deadConnection`: Self { Self(message: Message(generated: Bilingual("Nacos kept connections that had long been silent.", "Nacos 保留了长时间无响应的连接。"))) }
   package static var `copyFailed`: Self { Self(message: Message(generated: Bilingual("The copy arrived, but applying it threw an exception.", "副本已送达，但应用时抛出异常。"))) }
   package static var `registrationFailed`: Self { Self(message: Message(generated: Bilingual("The requests to register kept failing.", "注册请求持续失败。"))) }
   package static func `oldStore`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("In 1.x mode, {nodes} listed from a store that the other nodes no longer update.", "{nodes} 处于 1.x 模式，按其他节点已不再更新的旧存储应答。"), ["nodes": nodes.message])) }
+  package static var `heartbeatsLost`: Self { Self(message: Message(generated: Bilingual("HTTP heartbeats did not reach the node that checked them. Nacos then calls an instance unhealthy after 15 s, and removes it after 30 s.", "HTTP 心跳没有到达负责检查的节点。此时 Nacos 会在 15 秒后将实例标为不健康，30 秒后将其移除。"))) }
+  package static var `connectionLost`: Self { Self(message: Message(generated: Bilingual("The providers lost their gRPC connections. Nacos removes an instance with its connection, until the client has registered again.", "提供者的 gRPC 连接中断。连接断开时 Nacos 会移除其实例，直到客户端重新注册。"))) }
+  package static func `copyRemoved`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} removed the copies of connections that were still open.", "{nodes} 移除了仍然有效的连接的副本。"), ["nodes": nodes.message])) }
+  package static func `dropped`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} dropped running instances, or called them unhealthy; the logs do not show why.", "{nodes} 移除了运行中的实例，或将其标为不健康；日志未显示原因。"), ["nodes": nodes.message])) }
+  package static var `someNodes`: Self { Self(message: Message(generated: Bilingual("some nodes", "部分节点"))) }
 }
 
 package struct WordingImpactTable: MessageArgument, Hashable {
   package let message: Message
-  package static var `affected`: Self { Self(message: Message(generated: Bilingual("Affected", "受影响实例"))) }
-  package static var `stale`: Self { Self(message: Message(generated: Bilingual("Stale (listed after offline or stop)", "残留（下线或停止后仍在列表中）"))) }
-  package static var `missing`: Self { Self(message: Message(generated: Bilingual("Missing (running, not listed as healthy)", "缺失（仍在运行，却不在列表中或被标为不健康）"))) }
-  package static var `empty`: Self { Self(message: Message(generated: Bilingual("Empty (no healthy instance)", "被清空（没有健康实例）"))) }
   package static var `subscribers`: Self { Self(message: Message(generated: Bilingual("Subscribers with the wrong list", "拿到错误列表的订阅者"))) }
   package static func `share`(count: any CountedArgument, total: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} of {total}", "{count}/{total}"), ["count": count.message, "total": total.message])) }
-  package static func `cell`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {nodes} {time}", "{who}：{nodes}，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
-  package static func `emptyCell`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {time}", "{nodes}，{time}"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `count`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count}", "{count} 个"), ["count": count.message])) }
-  package static func `others`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more services", "其余 {count} 个服务"), ["count": count.message])) }
+  package static func `others`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("the rest, in {count} {count|service|services}", "其余（涉及 {count} 个服务）"), ["count": count.message])) }
   package static var `noPush`: Self { Self(message: Message(generated: Bilingual("none logged", "无推送记录"))) }
   package static func `hosts`(count: any CountedArgument, name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count}, such as {name}", "{count} 个，如 {name}"), ["count": count.message, "name": name.message])) }
+  package static var `what`: Self { Self(message: Message(generated: Bilingual("What", "问题"))) }
+  package static var `instances`: Self { Self(message: Message(generated: Bilingual("Instances", "实例"))) }
+  package static var `longest`: Self { Self(message: Message(generated: Bilingual("Longest", "最长时间"))) }
+  package static var `stale`: Self { Self(message: Message(generated: Bilingual("stopped or offline, but listed", "已停止或下线，仍在列表中"))) }
+  package static var `missing`: Self { Self(message: Message(generated: Bilingual("running, but missing", "仍在运行，却缺失"))) }
+  package static var `empty`: Self { Self(message: Message(generated: Bilingual("no healthy instance", "无可用实例"))) }
+  package static func `soFar`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} so far", "{time}（尚未结束）"), ["time": time.message])) }
+  package static var `all`: Self { Self(message: Message(generated: Bilingual("all", "全部"))) }
 }
 
 package struct WordingBug: MessageArgument, Hashable {

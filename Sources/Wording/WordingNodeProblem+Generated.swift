@@ -17,7 +17,8 @@ ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}", "
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。"), ["nodes": nodes.message]),
 advice: [Message(generated: Bilingual("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out which firewall rule, security group or route blocked connections of {nodes}.", "请查明是哪条防火墙规则、安全组或路由阻断了 {nodes} 的连接。"), ["nodes": nodes.message]))
     case .`cutOffByAnswers`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。"), ["nodes": nodes.message]),
@@ -35,7 +36,8 @@ advice: [Message(generated: Bilingual("Check the network between {reporter} and 
     case .`link`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach each other", "{nodes} 之间的网络不通"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} requests between {nodes} failed or timed out. Both nodes kept running.", "{time} 内 {nodes} 之间的请求失败或超时，两个节点都在运行。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Check the network between {nodes}.", "请检查 {nodes} 之间的网络。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Check the network between {nodes}.", "请检查 {nodes} 之间的网络。"), ["nodes": nodes.message])],
+followUp: Message(generated: Bilingual("Find out why the network between {nodes} failed.", "请查明 {nodes} 之间的网络为何中断。"), ["nodes": nodes.message]))
     case .`allLinks`: return ProblemTexts(
 title: Message(generated: Bilingual("All nodes lost each other at once", "所有节点同时互相失联")),
 text: Message(generated: Bilingual("For {time} no node reached any other, and all kept running.", "{time} 内各节点互相不可达，但都在运行。"), ["time": time.message]),
@@ -54,7 +56,7 @@ text: Message(generated: Bilingual("For {time} {nodes} probably got too little C
 advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
     case .`logHole`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not write all its logs", "{nodes} 的日志没有写全"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.", "{nodes} 仍在运行，但一份本应持续写入的日志中断了 {time}：磁盘已满，或有文件丢失。该节点的其他日志也可能缺少这段时间的内容。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("{nodes} was running, but one of its busy logs has no lines for {time}. The disk was full, or a file was lost. Its other logs may also lack lines from that time.", "{nodes} 仍在运行，但一份本应持续写入的日志中断了 {time}：磁盘已满，或有文件丢失。该节点的其他日志也可能缺少这段时间的内容。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the free space on the log disk of {nodes} (df -h).", "请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。"), ["nodes": nodes.message])])
     case .`misconfigured`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not match the cluster: its address or its cluster.conf is wrong", "{nodes} 与集群配置不符：地址或 cluster.conf 有误"), ["nodes": nodes.message]),
@@ -63,21 +65,25 @@ advice: [Message(generated: Bilingual("Write the same members into cluster.conf 
     case .`portUnanswered`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} of {peer} did not answer {reporter}", "{peer} 的 {port} 端口没有应答 {reporter}"), ["peer": peer.message, "port": port.message, "reporter": reporter.message]),
 text: Message(generated: Bilingual("For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.", "{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法同步到该节点。是否仅此端口不通，要看该节点自己的日志。"), ["port": port.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])])
+advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])],
+followUp: Message(generated: Bilingual("Keep port {port} open between all nodes, and find the firewall or network change that closed it.", "请保持所有节点之间的 {port} 端口放通，并查明是哪次防火墙或网络变更阻断了它。"), ["port": port.message]))
     case .`dataPortClosed`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} and the other nodes lost contact, but raft kept working. Nodes copy registrations through port {port}, so {nodes} and the other nodes did not get each other's registrations.", "{time} 内 {nodes} 与其他节点互相失联，而 Raft 正常。服务端之间的注册数据经 {port} 端口同步：双方都收不到对方的注册数据。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])],
-ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]))
+ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
+followUp: Message(generated: Bilingual("Keep port {port} open between all nodes, and find the firewall or network change that closed it.", "请保持所有节点之间的 {port} 端口放通，并查明是哪次防火墙或网络变更阻断了它。"), ["port": port.message]))
     case .`portClosed`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 收不到 Raft 消息，但各节点并未失联。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])],
-ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]))
+ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
+followUp: Message(generated: Bilingual("Keep port {port} open between all nodes, and find the firewall or network change that closed it.", "请保持所有节点之间的 {port} 端口放通，并查明是哪次防火墙或网络变更阻断了它。"), ["port": port.message]))
     case .`raftPortOrCut`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} gets no raft messages: its port {port} is closed, or it is cut off", "{nodes} 收不到 Raft 消息：其 {port} 端口不通，或与其他节点的网络中断"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} followed no raft leader, so it got no offline state. Its nacos-cluster.log decides: in a cut, its reports to the other members fail too.", "{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到下线状态。其 nacos-cluster.log 可以区分：网络中断时，它向其他成员的上报也会失败。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Test the ports of {nodes} from another node (nc -vz). If only {port} fails, open it; if all do, find out why the network failed.", "请从其他节点测试 {nodes} 的各端口（nc -vz）。若只有 {port} 不通，请放通它；若都不通，请排查网络。"), ["nodes": nodes.message, "port": port.message])])
+advice: [Message(generated: Bilingual("Test the ports of {nodes} from another node (nc -vz). If only {port} fails, open it; if all do, find out why the network failed.", "请从其他节点测试 {nodes} 的各端口（nc -vz）。若只有 {port} 不通，请放通它；若都不通，请排查网络。"), ["nodes": nodes.message, "port": port.message])],
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed, or a firewall closed only port {port}.", "请查明是 {nodes} 的网络中断，还是防火墙只阻断了 {port} 端口。"), ["nodes": nodes.message, "port": port.message]))
     case .`portPartlyRecovered`: return ProblemTexts(
 title: Message(generated: Bilingual("Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered", "{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.", "{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。"), ["nodes": nodes.message, "time": time.message]),
@@ -149,7 +155,8 @@ advice: [Message(generated: Bilingual("Find out why {nodes} died.", "请查明 {
 title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
 text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可根据该节点的 alipay-jraft.log 判定：若是网络中断，该节点还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
 advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed, or a firewall closed only port {port}.", "请查明是 {nodes} 的网络中断，还是防火墙只阻断了 {port} 端口。"), ["nodes": nodes.message, "port": port.message]))
     case .`missedByPeers`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.", "发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。")),
@@ -170,7 +177,7 @@ text: Message(generated: Bilingual("{nodes} was restarted: its peers missed it f
 advice: [Message(generated: Bilingual("Find out why {nodes} stopped (kubectl get events), and keep its logs on a volume.", "请查明 {nodes} 停止的原因（kubectl get events），并把它的日志放到持久卷上。"), ["nodes": nodes.message])])
     case .`outsideRaft`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.", "它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。")),
+text: Message(generated: Bilingual("It is a member of the cluster, but the groups consist of the other nodes only. That happens after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.", "它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。")),
 advice: [Message(generated: Bilingual("Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.", "请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} is not in its raft groups", "{nodes} 不在自己的 Raft 组中"), ["nodes": nodes.message]))
     case .`wasOutsideRaft`: return ProblemTexts(
@@ -262,46 +269,55 @@ ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little 
 title: Message(generated: Bilingual("The heap of {nodes} was full", "{nodes} 的堆已占满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Within {time}, {count} full collections freed almost nothing, and {nodes} stood still for up to {stall}.", "{time} 内 {count} 次 Full GC 几乎没有释放内存，{nodes} 最长停顿 {stall}。"), ["count": count.message, "nodes": nodes.message, "stall": stall.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("The heap of {nodes} is full", "{nodes} 的堆已占满"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The heap of {nodes} is full", "{nodes} 的堆已占满"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Give {nodes} more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请调大 {nodes} 的堆（容器中为 JVM_XMX，否则为 bin/startup.sh 中的 -Xmx）。若再次占满，可用堆转储查看是什么在增长。"), ["nodes": nodes.message]))
     case .`outOfMemory`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} stalled and ran out of memory", "{nodes} 卡顿并耗尽内存"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} answered late or not at all, and it logged an OutOfMemoryError.", "{nodes} 在 {time} 内应答迟缓或没有应答，并记录了 OutOfMemoryError。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。"), ["nodes": nodes.message])],
+followUp: Message(generated: Bilingual("Give {nodes} more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请调大 {nodes} 的堆（容器中为 JVM_XMX，否则为 bin/startup.sh 中的 -Xmx）。若再次占满，可用堆转储查看是什么在增长。"), ["nodes": nodes.message]))
     case .`outOfFiles`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not open any more files or connections", "{nodes} 的文件句柄数（含连接）曾达到上限"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.", "{nodes} 的文件句柄数达到上限，持续 {time}。每个连接都占用一个文件句柄，因此新连接会失败。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Compare the entries of /proc/PID/fd with /proc/PID/limits on {nodes}. Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections (ss -tn).", "请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} cannot open any more files or connections", "{nodes} 的文件句柄数（含连接）已达上限"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot open any more files or connections", "{nodes} 的文件句柄数（含连接）已达上限"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Raise the limit of open files on {nodes} (ulimit -n, LimitNOFILE), and look for a client that held many connections.", "请调高 {nodes} 的文件句柄上限（ulimit -n、LimitNOFILE），并排查是否有客户端占用了大量连接。"), ["nodes": nodes.message]))
     case .`diskFull`: return ProblemTexts(
 title: Message(generated: Bilingual("The disk of {nodes} was full", "{nodes} 的磁盘曾被写满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} could not write to its disk. Raft stores each offline there, and the logs may lack lines.", "{nodes} 在 {time} 内无法写入磁盘。Raft 会把每次下线写到磁盘上，日志也可能缺少内容。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("See what is large on {nodes} (du -sh logs/* data/*); usually it is the access log. Free some space, then restart the node.", "请查看 {nodes} 上的空间占用（du -sh logs/* data/*），通常是访问日志。腾出空间后重启该节点。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("The disk of {nodes} is full", "{nodes} 的磁盘已满"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The disk of {nodes} is full", "{nodes} 的磁盘已满"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Alert on the free disk space of {nodes}, and delete its old access logs regularly.", "请为 {nodes} 的磁盘剩余空间配置告警，并定期清理旧的访问日志。"), ["nodes": nodes.message]))
     case .`database`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach the database", "{nodes} 曾无法访问数据库"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} connections to the database failed. Configurations and users need it; instances do not.", "{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.", "请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则将无法启动。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach the database", "{nodes} 无法访问数据库"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach the database", "{nodes} 无法访问数据库"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why the database could not be reached.", "请查明数据库为何无法访问。")))
     case .`oldMode`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was in 1.x mode, and listed from its old store", "{nodes} 曾处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Its peers have left that mode, so gRPC instances expire in that store, and their changes do not reach it. This happens when a node starts without its data/ directory.", "其他节点已退出该模式，因此 gRPC 实例会在旧存储中过期，其变更也不会写入。节点在没有 data/ 目录的情况下启动时就会如此。")),
 advice: [Message(generated: Bilingual("Turn off double writing, which cannot be undone: PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false. Keep data/ on a volume, because a start without it brings that mode.", "请关闭双写（不可撤销）：PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false。请把 data/ 放在持久卷上，缺少它启动就会进入该模式。"))],
-ongoingTitle: Message(generated: Bilingual("{nodes} is in 1.x mode, and lists from its old store", "{nodes} 处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} is in 1.x mode, and lists from its old store", "{nodes} 处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Keep data/ of each node on a volume, and leave double writing off.", "请把每个节点的 data/ 放在持久卷上，并保持双写关闭。")))
     case .`nameLookup`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not resolve the names of its peers", "{nodes} 曾无法解析其他节点的主机名"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.", "{time} 内该节点域名解析失败，无法向其他节点同步变更。其他节点仍在运行，反向访问正常。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Look up a name from cluster.conf on {nodes} (getent hosts NAME), and check its /etc/resolv.conf and the DNS server.", "请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查该节点的 /etc/resolv.conf 和 DNS 服务器。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} cannot resolve the names of its peers", "{nodes} 无法解析其他节点的主机名"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot resolve the names of its peers", "{nodes} 无法解析其他节点的主机名"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why name lookups failed on {nodes} (/etc/resolv.conf, the DNS server).", "请查明 {nodes} 上的主机名解析为何失败（/etc/resolv.conf、DNS 服务器）。"), ["nodes": nodes.message]))
     case .`clientsCut`: return ProblemTexts(
 title: Message(generated: Bilingual("The clients could not reach {nodes}", "客户端曾无法访问 {nodes}"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失联，Nacos 移除了这些客户端及其实例。通往 {port} 端口的网络不通，或客户端主机已不可用。"), ["count": count.message, "port": port.message]),
 advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。"), ["port": port.message])],
-ongoingTitle: Message(generated: Bilingual("The clients cannot reach {nodes}", "客户端无法访问 {nodes}"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The clients cannot reach {nodes}", "客户端无法访问 {nodes}"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find the changes to firewalls or load balancers for port {port}.", "请查找涉及 {port} 端口的防火墙或负载均衡器变更。"), ["port": port.message]))
     case .`allClientsCut`: return ProblemTexts(
 title: Message(generated: Bilingual("The clients could not reach any node", "客户端曾无法访问任何节点")),
 text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失联，Nacos 移除了这些客户端及其实例。通往 {port} 端口的网络不通，或客户端主机已不可用。"), ["count": count.message, "port": port.message]),
 advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。"), ["port": port.message])],
-ongoingTitle: Message(generated: Bilingual("The clients cannot reach any node", "客户端无法访问任何节点")))
+ongoingTitle: Message(generated: Bilingual("The clients cannot reach any node", "客户端无法访问任何节点")),
+followUp: Message(generated: Bilingual("Find the changes to firewalls or load balancers for port {port}.", "请查找涉及 {port} 端口的防火墙或负载均衡器变更。"), ["port": port.message]))
     case .`instancesVanished`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} of {detail} instances had vanished from all nodes", "{detail} 个实例中曾有 {count} 个从所有节点上消失"), ["count": count.message, "detail": detail.message]),
 text: Message(generated: Bilingual("The answers do not show why. The clients may have lost the way to port {port}, or their applications or hosts have stopped.", "节点的应答看不出原因。可能是客户端通往 {port} 端口的网络不通，也可能是它们的应用或主机已停止。"), ["port": port.message]),
@@ -334,42 +350,50 @@ ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so n
 title: Message(generated: Bilingual("The majority was down ({nodes}), so no offline worked", "多数节点（{nodes}）曾不可用，下线无法生效"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} too few nodes ran to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.", "{time} 内运行的节点太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。"))],
-ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why {nodes} were down together, and keep more than half of the members running.", "请查明 {nodes} 为何同时停机，并始终保持半数以上的成员运行。"), ["nodes": nodes.message]))
     case .`split`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} were cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.", "{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在多数派一侧生效。"), ["nodes": nodes.message, "others": others.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the network between the two groups, such as the link between their zones.", "请检查两组节点之间的网络，例如可用区之间的链路。"))],
-ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why the network between {nodes} and the other nodes failed, such as the link between their zones.", "请查明 {nodes} 与其他节点之间的网络（如可用区之间的链路）为何中断。"), ["nodes": nodes.message]))
     case .`splitWithoutMajority`: return ProblemTexts(
 title: Message(generated: Bilingual("The cluster was split: {nodes} could not reach {others}", "集群曾分裂：{nodes} 无法访问 {others}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} the groups kept running, but got no changes of each other. An offline works only in a group that has more than half of all members.", "{time} 内各组仍在运行，但收不到对方的变更。只有拥有半数以上成员的一组才能完成下线。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Check the network between the two groups, such as the link between their zones.", "请检查两组节点之间的网络，例如可用区之间的链路。"))],
-ongoingTitle: Message(generated: Bilingual("The cluster is split: {nodes} cannot reach {others}", "集群已分裂：{nodes} 无法访问 {others}"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("The cluster is split: {nodes} cannot reach {others}", "集群已分裂：{nodes} 无法访问 {others}"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out why the network between {nodes} and the other nodes failed, such as the link between their zones.", "请查明 {nodes} 与其他节点之间的网络（如可用区之间的链路）为何中断。"), ["nodes": nodes.message]))
     case .`splitOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} were cut off from {others}, or only port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
 text: Message(generated: Bilingual("The member reports between the two groups failed. Their alipay-jraft.log decides: in a split, the smaller group also loses its raft leader within half a minute.", "两组节点之间的成员上报失败。可由它们的 alipay-jraft.log 判定：若是网络中断，较小的一组还会在半分钟内失去 Raft Leader。")),
 advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from {others}, or only port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from {others}, or only port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed, or a firewall closed only port {port}.", "请查明是 {nodes} 的网络中断，还是防火墙只阻断了 {port} 端口。"), ["nodes": nodes.message, "port": port.message]))
     case .`oneWay`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. It kept running, but got no changes from the other nodes.", "{time} 内发往 {nodes} 的请求失败，反向正常。该节点仍在运行，但收不到其他节点的变更。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the inbound rules of {nodes}: its firewall, security group or network policy.", "请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out which firewall rule, security group or route blocked connections of {nodes}.", "请查明是哪条防火墙规则、安全组或路由阻断了 {nodes} 的连接。"), ["nodes": nodes.message]))
     case .`outboundBlocked`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not connect to {others}, although they reached it", "{nodes} 曾无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} the requests of {nodes} failed, and those to it worked. The other nodes got no changes from it.", "{time} 内 {nodes} 发出的请求失败，而发往它的请求正常。其他节点收不到它的变更。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the outbound rules and the routes of {nodes}.", "请检查 {nodes} 的出站规则和路由。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} cannot connect to {others}, although they reach it", "{nodes} 无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot connect to {others}, although they reach it", "{nodes} 无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out which firewall rule, security group or route blocked connections of {nodes}.", "请查明是哪条防火墙规则、安全组或路由阻断了 {nodes} 的连接。"), ["nodes": nodes.message]))
     case .`lossy`: return ProblemTexts(
 title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was unreliable, and lost messages", "{nodes} 的网络曾不稳定，有消息丢失"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Changes arrived late.", "{time} 内请求时而失败、时而成功，导致变更同步延迟。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Measure the packet loss of {nodes} (mtr), and check its interface (ip -s link) and connection tracking table.", "请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable, and loses messages", "{nodes} 的网络不稳定，丢失消息"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable, and loses messages", "{nodes} 的网络不稳定，丢失消息"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why the network {nodes|of|between} {nodes} lost messages (interface errors, connection tracking table).", "请查明 {nodes} 的网络为何丢包（网卡错误、连接跟踪表）。"), ["nodes": nodes.message]))
     case .`slowLink`: return ProblemTexts(
 title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was slow", "{nodes} 的网络曾有高延迟"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Every sync took long, up to {longest}, and for {time} requests timed out. Changes arrived late.", "每次同步都很慢（最长 {longest}），{time} 内请求超时，变更延迟到达。"), ["longest": longest.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Measure the latency of the network {nodes|of|between} {nodes} (ping), and check its route and bandwidth.", "请测量 {nodes} 的网络延迟（ping），并检查路由和带宽。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is slow", "{nodes} 的网络延迟很高"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is slow", "{nodes} 的网络延迟很高"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why the network {nodes|of|between} {nodes} was slow (route, bandwidth).", "请查明 {nodes} 的网络为何变慢（路由、带宽）。"), ["nodes": nodes.message]))
     case .`repeatedCuts`: return ProblemTexts(
 title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was cut repeatedly", "{nodes} 的网络曾反复中断"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Within {time} all requests failed several times for a while. In between, every sync was prompt.", "{time} 内请求多次全部失败；其间的同步都很及时。"), ["time": time.message]),
@@ -379,27 +403,32 @@ ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {node
 title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was unreliable", "{nodes} 的网络曾不稳定"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Only the times of more syncs, in protocol-distro.log, would show why.", "{time} 内请求反复失败，其间也有成功。需要 protocol-distro.log 中更多的同步耗时才能判断原因。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Measure the connection of {nodes} for some minutes (mtr), and check its interface (ip -s link).", "请持续几分钟测量 {nodes} 的连接质量（mtr），并检查网卡（ip -s link）。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable", "{nodes} 的网络不稳定"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable", "{nodes} 的网络不稳定"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why the network {nodes|of|between} {nodes} was unreliable.", "请查明 {nodes} 的网络为何不稳定。"), ["nodes": nodes.message]))
     case .`unreliableOrSlow`: return ProblemTexts(
 title: Message(generated: Bilingual("The network of {nodes} was unreliable, or the node was slow", "{nodes} 的网络曾不稳定，或节点响应缓慢"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Its {detail} decides: a slow node writes its regular lines late.", "{time} 内请求反复失败，其间也有成功。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。"), ["detail": detail.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or measure its connection (mtr) and the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或测量其连接质量（mtr）和主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("The network of {nodes} is unreliable, or the node is slow", "{nodes} 的网络不稳定，或节点响应缓慢"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("The network of {nodes} is unreliable, or the node is slow", "{nodes} 的网络不稳定，或节点响应缓慢"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。"), ["detail": detail.message, "nodes": nodes.message]))
     case .`cutOffOrSlow`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was cut off from {others}, or was too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} the requests between them failed. Its {detail} decides: a slow node writes its regular lines late.", "{time} 内它们之间的请求失败。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。"), ["detail": detail.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or is too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or is too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。"), ["detail": detail.message, "nodes": nodes.message]))
     case .`pausedOrUnreached`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused, or nobody reached it", "{nodes} 曾暂停运行，或无法被访问"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} did not answer the other nodes. Its {detail} decides: a node that runs keeps writing its regular lines.", "{time} 内 {nodes} 没有应答其他节点。其 {detail} 可以判定：运行中的节点会持续写出定时日志。"), ["detail": detail.message, "nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} does not run, or nobody reaches it", "{nodes} 没有运行，或无法被访问"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} does not run, or nobody reaches it", "{nodes} 没有运行，或无法被访问"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。"), ["detail": detail.message, "nodes": nodes.message]))
     case .`oneWayOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. Its alipay-jraft.log decides whether all its ports were blocked, or only {port}.", "{time} 内发往 {nodes} 的请求失败，它发出的请求正常。其 alipay-jraft.log 可以判定是所有端口不通，还是只有 {port}。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the inbound rules of {nodes}: its firewall, security group or network policy.", "请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out which firewall rule, security group or route blocked connections of {nodes}.", "请查明是哪条防火墙规则、安全组或路由阻断了 {nodes} 的连接。"), ["nodes": nodes.message]))
     case .`host`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} were paused together, probably by their host", "{nodes} 同时停顿，原因很可能在宿主机"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("They stopped and resumed at the same moments, {time} apart, without a restart. So the cause is something that they share.", "这些节点同时停止、同时恢复，历时 {time}，其间没有重启，因此原因在它们共用的部分。"), ["time": time.message]),

@@ -220,7 +220,7 @@ instance-expired:
         - {en: 'This is normal if the client was stopped or killed.', zh: '若客户端已停止或被终止，属预期现象。'}
     # It is removed several times without a heartbeat in between.
     stays:
-      title: {en: '{subject} is removed again and again, always with the same old heartbeat', zh: '{subject} 被反复移除，且最后一次心跳始终未变'}
+      title: {en: '{subject} {ended|was|is} removed again and again, always with the same old heartbeat', zh: '{subject} 被反复移除，且最后一次心跳始终未变'}
       text:
         en: '{affected} set out to remove {subject} {count} times, and no heartbeat came in between. So the removal does not work{if cluster}, or another node sends the instance back{/}.'
         zh: '{affected} {count} 次尝试移除 {subject}，其间没有新的心跳：移除没有生效{if cluster}，或其他节点又把该实例同步了回来{/}。'
@@ -401,9 +401,9 @@ offline-record-expired:
   summary: {en: 'A node deleted the offline state of a running instance', zh: '节点删除了存活实例的下线状态'}
   says:
     main:
-      title: {en: 'The offline state of {subject} was deleted although the instance is alive', zh: '{subject} 仍然存活，但其下线状态已被删除'}
+      title: {en: 'The offline state of {subject} was deleted although the instance {ended|was|is} alive', zh: '{subject} 仍然存活，但其下线状态已被删除'}
       text:
-        en: 'A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.'
+        en: 'A node deleted the metadata that keeps {subject} offline, although the instance {ended|was|is} registered on {affected}. The nodes {ended|kept|keep} it offline until the next change of the service. Then it {ended|went|goes} online, although nobody clicked Online.'
         zh: '某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。'
       advice:
         - {en: 'Take {subject} offline again now: the next change of its service puts it online.', zh: '请立即再次下线 {subject}：该服务下一次变更就会使它上线。'}
@@ -704,7 +704,7 @@ service-empty:
       advice: main
     # Instances are registered and offline.
     offline:
-      title: {en: '{subject} has no instance online', zh: '{subject} 没有在线实例'}
+      title: {en: '{subject} {ended|had|has} no instance online', zh: '{subject} 没有在线实例'}
       text:
         en: 'A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.'
         zh: '{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者在 Nacos 中找不到实例。'

@@ -4,17 +4,17 @@ sync-behind:
   summary: {en: 'The sync between running nodes falls behind', zh: '运行中的节点之间同步滞后'}
   says:
     main:
-      title: {en: 'Changes between {affected} arrive up to {longestMs} late', zh: '{affected} 之间的变更最多延迟 {longestMs}'}
+      title: {en: 'Changes between {affected} {ended|arrived|arrive} up to {longestMs} late', zh: '{affected} 之间的变更最多延迟 {longestMs}'}
       text:
-        en: '{count} changes arrived late or not yet, although these nodes run and reach each other. The logs do not show what {from} is busy with.'
+        en: '{count} changes arrived late{ended|| or not yet}, although these nodes {ended|ran and reached|run and reach} each other. The logs do not show what {from} is busy with.'
         zh: '这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。日志未显示 {from} 在忙什么。'
       advice:
         - {en: 'Read protocol-distro.log of {from}, and take a thread dump there (tasks named distro).', zh: '请查看 {from} 的 protocol-distro.log，并导出其线程栈（Distro 相关任务）。'}
     # The sender keeps failing to reach a third member.
     retries:
-      title: {en: 'Changes between {affected} arrive up to {longestMs} late, behind the retries to {member}', zh: '{affected} 之间的变更排在对 {member} 的重试之后，最多延迟 {longestMs}'}
+      title: {en: 'Changes between {affected} {ended|arrived|arrive} up to {longestMs} late, behind the retries to {member}', zh: '{affected} 之间的变更排在对 {member} 的重试之后，最多延迟 {longestMs}'}
       text:
-        en: '{count} changes arrived late or not yet, although these nodes run and reach each other. The same threads send to all members, and every attempt to reach {member} fails.'
+        en: '{count} changes arrived late{ended|| or not yet}, although these nodes {ended|ran and reached|run and reach} each other. The same threads send to all members, and every attempt to reach {member} {ended|failed|fails}.'
         zh: '这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。向所有成员发送数据的是同一组线程，而对 {member} 的每次尝试都失败。'
       advice:
         - {en: 'Start {member}, or remove it from conf/cluster.conf on the other nodes.', zh: '请启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
@@ -33,7 +33,7 @@ dead-connection:
   says:
     main:
       title:
-        en: '{clients} {clients|client is|clients are} probably dead, but Nacos keeps {clients|its|their} instances listed: {detail}'
+        en: 'Nacos {ended|kept|keeps} listing the instances of {clients} probably dead {clients|client|clients}: {detail}'
         zh: '{clients} 个客户端很可能已宕机，但 Nacos 仍列出其实例：{detail}'
       text:
         en: 'The connections to {affected} were silent for up to {silentMs}. Nacos should drop one within 30 s, together with any instance that it registered.'
@@ -50,17 +50,17 @@ owner-unreachable:
   says:
     main:
       title:
-        en: '{member} does not answer but stays responsible, so instances of {services} {services|service|services} cannot register or go offline: {detail}'
-        zh: '{member} 无应答却仍是责任节点，{services} 个服务的实例无法注册或下线：{detail}'
+        en: '{member} {ended|did|does} not answer, but its peers still {ended|forwarded|forward} the requests of {services} {services|service|services} to it'
+        zh: '{member} 无应答，其他节点却仍把 {services} 个服务的请求转发给它'
       text:
-        en: '{affected} still {affected|counts|count} it as healthy and {affected|forwards|forward} HTTP requests to it. Nacos should drop such a member after four failed reports.'
-        zh: '{affected} 仍视其为健康成员，并向它转发 HTTP 请求。Nacos 本应在四次上报失败后剔除该成员。'
+        en: 'Instances of these services {ended|could not|cannot} register or go offline, among them {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.'
+        zh: '这些服务的实例无法注册或下线，其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。'
       advice:
         - {en: 'Start {member} again, or remove it from conf/cluster.conf on the other nodes.', zh: '请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
     # Other forwards succeed.
     slow:
       title:
-        en: '{member} is slow: {count} requests that were forwarded to it failed, while others succeeded'
+        en: '{member} {ended|was|is} slow: {count} requests that were forwarded to it failed, while others succeeded'
         zh: '{member} 响应缓慢：转发给它的请求有 {count} 个失败，其余成功'
       text:
         en: '{affected} {affected|gives|give} up a forwarded request after 2 s. {member} is responsible for instances of {detail}. Single heartbeats that fail do not make them expire.'

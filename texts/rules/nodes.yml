@@ -301,7 +301,7 @@ owner-conflict:
   summary: {en: 'Two nodes think that they are responsible for the same service', zh: '两个节点都认为自己是同一服务的责任节点'}
   says:
     main:
-      title: {en: '{from} and {to} both think that they are responsible for the same service', zh: '{from} 与 {to} 都认为自己是同一服务的责任节点'}
+      title: {en: '{from} and {to} both {ended|thought that they were|think that they are} responsible for the same service', zh: '{from} 与 {to} 都认为自己是同一服务的责任节点'}
       text:
         en: '{detail} sent {to} checksums of a service for which {to} is responsible ({count} ×). Both nodes think that they are responsible, so they overwrite each other''s data.'
         zh: '{detail} 向 {to} 发送了由 {to} 自己负责的服务的校验和，共 {count} 次。双方都认为自己是责任节点，会互相覆盖对方的数据。'
@@ -678,7 +678,7 @@ verify-loop:
   summary: {en: 'The verification of a client fails again and again', zh: '对客户端的校验反复失败'}
   says:
     main:
-      title: {en: 'The verification of {detail} fails again and again on {affected}', zh: '{affected} 上对 {detail} 的校验反复失败'}
+      title: {en: 'The verification of {detail} {ended|failed|fails} again and again on {affected}', zh: '{affected} 上对 {detail} 的校验反复失败'}
       text:
         en: '{affected} found {count} times in a row that its copy of client {detail} differs from the copy on the responsible node. It fetched a new copy each time, but the copies stayed different.'
         zh: '{affected} 连续 {count} 轮发现客户端 {detail} 的副本与责任节点不一致；每次都重新获取副本，但两者仍不相同。'

@@ -130,7 +130,7 @@ push-failed:
   says:
     # Over gRPC.
     main:
-      title: {en: '{affected} cannot push changes to the subscriber {detail}', zh: '{affected} 无法把变更推送给订阅者 {detail}'}
+      title: {en: '{affected} {ended|could not|cannot} push changes to the subscriber {detail}', zh: '{affected} 无法把变更推送给订阅者 {detail}'}
       text:
         en: '{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.'
         zh: '{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有该订阅者此后查询列表的记录，其列表可能已过期。'
@@ -139,7 +139,7 @@ push-failed:
           zh: '检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。'
     # The node would have dropped a connection that sends nothing.
     alive:
-      title: {en: '{detail} is running, but confirms no pushes from {affected}', zh: '{detail} 仍在运行，却不确认 {affected} 的推送'}
+      title: {en: '{detail} {ended|was running, but confirmed|is running, but confirms} no pushes from {affected}', zh: '{detail} 仍在运行，却不确认 {affected} 的推送'}
       text:
         en: '{count} pushes to {detail} failed in a row, so its lists may be old. It still sends requests, or {affected} would have dropped its connection.'
         zh: '向 {detail} 的推送连续失败 {count} 次，其列表可能已过期。它仍在发送请求，否则 {affected} 已经断开其连接。'

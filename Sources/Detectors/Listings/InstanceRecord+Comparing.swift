@@ -161,6 +161,7 @@ extension InstanceRecord {
       row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
     }
     if mechanism == .oldStore { row.origin = settled }
+    if mechanism == .droppedWhileAlive { row.drop = drop(at: from) }
     var lines = [stages[from].line, holding?.line].compactMap(\.self) + step.evidence
     if period.upperBound < .distantFuture {
       let next = track.step(at: period.upperBound)
@@ -216,6 +217,12 @@ extension InstanceRecord {
     guard step.isBehind || tracks.contains(where: { $0.step(at: due).state.isListed == false })
     else { return .unknown }
     return stage.kind == .offline ? .offlineNotReceived : .removalNotReceived
+  }
+
+  private func drop(at time: Instant) -> WrongListing.Drop? {
+    guard let life else { return nil }
+    if life.connections.isEmpty { return .heartbeats }
+    return stages[time].kind == .reconnecting ? .connection : .copy
   }
 
   private func mechanism(

@@ -45,6 +45,16 @@ package struct WrongListing: Sendable {
     case unknown
   }
 
+  /// How a node came to drop an instance that was running.
+  package enum Drop: Sendable {
+    /// Its heartbeats did not reach the node that checked them.
+    case heartbeats
+    /// Its provider had lost its connection.
+    case connection
+    /// Its provider stayed connected, and the node removed its copy of that connection.
+    case copy
+  }
+
   package var kind: Kind
   package var key: InstanceKey
   package var node: NodeID
@@ -55,6 +65,8 @@ package struct WrongListing: Sendable {
   package var isCutShort = false
   package var isCertain: Bool
   package var mechanism: Mechanism
+  /// Set for `Mechanism.droppedWhileAlive`, if the logs show the provider.
+  package var drop: Drop?
   /// When the fault struck: for an old connection, the time of the reconnect.
   var origin: Instant
   /// The ids of the requests that the list contradicts, oldest first.

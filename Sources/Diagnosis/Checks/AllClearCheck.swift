@@ -12,7 +12,10 @@ package enum AllClearCheck {
   case memberListsAgree, instanceListsAgree
 
   // The input cannot show it.
-  case rejectedInput, nothingRead, allFiltered, onlyCollections, onlyRequests, incomplete
+  case rejectedInput, nothingRead, onlyCollections, onlyRequests, incomplete
+  /// Rules or thresholds were changed, so that the logs may have problems that nothing looked for.
+  case allFiltered
+  case noNamingLogs(nodes: [InputText])
   case notUnderstood(records: Int64, unknown: Int64)
   case nothingInRest, missingAnswers, notComparable
   /// There are so few lines that the answer says what they mean instead.
@@ -27,6 +30,14 @@ package enum AllClearCheck {
       self = Self.ofLists(in: facts)
     } else {
       self = Self.gap(in: facts) ?? Self.ofCompleteLogs(in: facts)
+    }
+  }
+
+  /// True if only the filters or the choice of logs rule out an all-clear, and all that was given has been read.
+  package var isOnlyNarrow: Bool {
+    switch self {
+    case .allFiltered, .noNamingLogs: true
+    default: false
     }
   }
 
@@ -53,15 +64,17 @@ package enum AllClearCheck {
     guard missed <= understood || facts.input == .history(.applications) else {
       return .notUnderstood(records: understood + missed, unknown: missed)
     }
-    let filters = facts.otherFilters.map(\.option)
-    let hidesOnlyThePast =
-      facts.showsAllTasks && filters.allSatisfy(["--since", "--until", "--incident"].contains)
-    guard filters.isEmpty || hidesOnlyThePast else { return .allFiltered }
+
     if logs.allSatisfy({ $0.log == LogKind.jvm.name }) { return .onlyCollections }
     if facts.input.logs == .requests { return .onlyRequests }
     if facts.inputProblems.contains(where: \.isFullTable) { return .incomplete }
     guard facts.unreadNodes.isEmpty, facts.inputProblems.isEmpty else { return .nothingInRest }
-    return facts.meanings.isEmpty ? nil : .tooFewLines
+    guard facts.meanings.isEmpty else { return .tooFewLines }
+    let selectsOnlyTime = facts.otherFilters.map(\.option)
+      .allSatisfy(["--since", "--until", "--incident"].contains)
+    guard selectsOnlyTime else { return .allFiltered }
+    let nodes = facts.nodesWithoutNamingLogs
+    return nodes.isEmpty ? nil : .noNamingLogs(nodes: nodes)
   }
 
   private static func ofCompleteLogs(in facts: Facts) -> Self {
@@ -81,6 +94,37 @@ extension Facts {
   /// The filters other than `--about`.
   package var otherFilters: [Filter] { filters.filter { $0.option != "--about" } }
 
+  /// The servers whose logs cannot show what they listed; none if the members were asked for their lists.
+  package var nodesWithoutNamingLogs: [InputText] {
+    guard input == .history(.servers), registry == nil else { return [] }
+    return nodes.filter { node in
+      !node.logs.isEmpty && !node.logs.contains { $0.log.hasPrefix("naming-") }
+    }.map(\.id)
+  }
+
+  /// True for logs of servers in which a request that had no effect leaves no line.
+  package var lacksAccessLogs: Bool {
+    guard input.hasRecords, input.logs != .applications else { return false }
+    return !nodes.flatMap(\.logs).contains { $0.log == LogKind.access.name && $0.records > 0 }
+  }
+
+  /// True if that limits a verdict on instances; a few lines, or a server's other logs, do not allow one anyway.
+  package var missesRequests: Bool {
+    lacksAccessLogs && input.isHistory && nodesWithoutNamingLogs.count < nodes.count
+  }
+
+  /// True if a risk is more than a notice, which rules out a check mark.
+  package var hasSeriousRisk: Bool { risks.contains { $0.severity >= .warning } }
+
   /// The rules whose findings the user has asked for.
   package var askedRules: [InputText] { filters.filter { $0.option == "--only" }.map(\.value) }
+}
+
+extension Diagnosis {
+  /// True if nothing happened, no filter hides a task, no risk is serious, and the logs show both lists and requests.
+  package var allowsAllClear: Bool {
+    guard incidents.isEmpty, facts.hiddenTaskCount == 0 else { return false }
+    return !facts.lacksAccessLogs && facts.nodesWithoutNamingLogs.isEmpty
+      && !facts.hasSeriousRisk
+  }
 }

@@ -35,10 +35,7 @@ extension Diagnosis {
     copy.selectedSpan = Facts.Interval(
       from: incident.interval.from.map { $0 - Tolerance.recovery },
       to: incident.isOver ? incident.interval.to.map { $0 + Tolerance.recovery } : nil)
-    let wanted = withoutKnown.tasks.map(\.id)
-    let hasTimeRange = facts.filters.contains { ["--since", "--until"].contains($0.option) }
-    let hadAllTasks = facts.showsAllTasks || !hasTimeRange
-    copy.showsAllTasks = hadAllTasks && copy.hasTasks(wanted)
+    copy.countHidden(withoutKnown.tasks)
     return Diagnosis(copy)
   }
 
@@ -73,10 +70,16 @@ extension Facts {
   /// Gives the incidents of a selection the numbers that they have in the `whole` diagnosis.
   package mutating func relate(to whole: Diagnosis) {
     unfilteredNumbers = whole.numbers
-    showsAllTasks = hasTasks(whole.tasks.map(\.id))
+    countHidden(whole.tasks)
   }
 
-  fileprivate func hasTasks(_ ids: [String]) -> Bool {
-    Set(TaskList(self).tasks.map(\.id)).isSuperset(of: ids)
+  /// Adds those of these tasks that a filter has just removed to `hiddenTaskCount`.
+  mutating func countHidden(_ tasks: [Diagnosis.Task]) {
+    let shown = Set(TaskList(self).tasks.map(\.id))
+    let hidden = tasks.filter { !shown.contains($0.id) }
+    // Node problems share a group, but each is a task of its own.
+    hiddenTaskCount += hidden.grouped(by: \.group).reduce(0) { count, alike in
+      count + (alike[0].group == .nodeProblem ? alike.count : 1)
+    }
   }
 }

@@ -209,6 +209,8 @@ extension Facts.Operation {
 extension Diagnosis {
   /// The part about an instance, service, client, node or application.
   package func about(_ word: InputText) -> Diagnosis {
-    Diagnosis(NameFilter(facts, about: word).narrowed(keeping: numbers))
+    var part = NameFilter(facts, about: word).narrowed(keeping: numbers)
+    part.countHidden(withoutKnown.tasks)
+    return Diagnosis(part)
   }
 }

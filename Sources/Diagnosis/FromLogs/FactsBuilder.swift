@@ -121,7 +121,7 @@ package final class FactsBuilder {
     recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
     facts.fillPorts(from: clusterState.ports)
     facts.setFindings(facts.findings)
-    facts.showsAllTasks = true
+
     applyTimeRange(results, assessment)
     return facts
   }

@@ -15,9 +15,6 @@ package struct FindingGroup {
   package let findings: [String]
   private let importance: Importance
 
-  /// How long after its cause a consequence may end and still extend the incident, in ms.
-  private static let recoveryMs = OwnDuration.minutes(1)
-
   /// The incidents that have findings or wrong listings, in the order of the report.
   ///
   /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
@@ -62,7 +59,7 @@ package struct FindingGroup {
     // The first finding gives the id, so that it stays the same while the incident grows.
     let firstID = Array(members.map { (start: $0.start, id: $0.id) }.sorted(by: <)[0].id.utf8)
     id = "i-" + SHA256.hexadecimal(firstID.span).prefix(16)
-    interval = Self.interval(of: incident)
+    interval = incident.period
     subjects = Self.subjects(members)
     importance = Importance(members[0])
   }
@@ -70,19 +67,6 @@ package struct FindingGroup {
   /// Gives the subject and id to an incident that has only wrong listings.
   private static func standIn(for row: Facts.WrongListing) -> Facts.Finding {
     Facts.Finding(id: row.operations.first ?? "", subject: row.subject)
-  }
-
-  /// The time of the fault and its wrong listings; of another consequence that long outlasts its cause, only the start counts.
-  private static func interval(of incident: Incident) -> Facts.Interval {
-    let faultEnd = incident.nodeProblems.interval.to
-    let consequences = incident.findings.map { finding in
-      guard let faultEnd, let end = finding.interval.to, end > faultEnd + recoveryMs else {
-        return finding.interval
-      }
-      return Facts.Interval(at: finding.start)
-    }
-    let listings = incident.wrongListings.interval
-    return Facts.Interval(around: incident.nodeProblems.map(\.interval) + consequences + [listings])
   }
 
   /// The distinct subjects of the findings; of those that differ only in `ephemeral`, the first is kept.

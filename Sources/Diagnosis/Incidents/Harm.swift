@@ -16,10 +16,12 @@ package final class Harm {
     let node: Int
     let kind: WrongListing.Kind
     let mechanism: WrongListing.Mechanism
+    let drop: WrongListing.Drop?
     let from: Int64
     let to: Int64
     let isOver: Bool
     let hasEmptyPart: Bool
+    let hasSubscribers: Bool
     /// -1 without a roster, so that any row with one ranks higher.
     let unnamedCount: Int
   }
@@ -56,8 +58,10 @@ package final class Harm {
         let (instance, service) = numbers(of: row.instance)
         return Entry(
           row: index, instance: instance, service: service, node: nodes[row.node] ?? 0,
-          kind: row.kind, mechanism: row.mechanism, from: row.from, to: row.to, isOver: row.isOver,
-          hasEmptyPart: row.whileEmpty != nil, unnamedCount: row.roster?.unnamedCount ?? -1)
+          kind: row.kind, mechanism: row.mechanism, drop: row.drop, from: row.from, to: row.to,
+          isOver: row.isOver,
+          hasEmptyPart: row.whileEmpty != nil, hasSubscribers: !row.subscribers.isEmpty,
+          unnamedCount: row.roster?.unnamedCount ?? -1)
       }
     }
     self.init(entries, of: rows, nodeNames: nodeNames)
@@ -111,7 +115,16 @@ package final class Harm {
     entries.contains { $0.mechanism == mechanism }
   }
 
+  package func hasOnly(_ mechanisms: WrongListing.Mechanism...) -> Bool {
+    entries.allSatisfy { mechanisms.contains($0.mechanism) }
+  }
+
   package func of(_ kind: WrongListing.Kind) -> Harm { kind == .stale ? stale : missing }
+
+  /// A part for each instance, the longest first.
+  var byInstance: [Harm] { entriesByInstance.map(part) }
+  /// A part for each node, in the order of `nodes`.
+  var byNode: [Harm] { entries.grouped { $0.node }.sorted { $0[0].node < $1[0].node }.map(part) }
 
   package var ongoing: Harm { part(entries.filter { !$0.isOver }) }
 
@@ -135,12 +148,20 @@ package final class Harm {
     emptiness.instances.filter { $0.longestMs > Tolerance().split }.map { $0[0].subject }
   }
 
+  /// The longest time for which one node was wrong about one instance, in ms.
+  package var longestMs: Int64 { entriesByInstance.first?.longestMs ?? 0 }
+
+  /// The longest time for which subscribers had a wrong list, in ms.
+  var subscribedMs: Int64 {
+    entries.filter { $0.hasSubscribers }.grouped { $0.instance }.reduce(0) { max($0, $1.longestMs) }
+  }
+
   /// The sum of the times of all instances, each on its worst node, in ms.
   package var weightMs: Int64 { entriesByInstance.reduce(0) { $0 + $1.longestMs } }
 
   /// The worst first.
   package private(set) lazy var byService: [Harm] = entries.grouped { $0.service }.map(part)
-    .sorted(on: { ($0.isOver ? 0 : 1, $0.emptiedServices.count, $0.weightMs) }, by: >)
+    .sorted(on: { $0.impacts.map(\.gravity).max() ?? Gravity() }, by: >)
 
   /// The worst first; among many instances, each counts only for the mechanism that lasted longest.
   package private(set) lazy var byMechanism: [Harm] = {
@@ -183,7 +204,9 @@ extension [Harm.Entry] {
   fileprivate var longestMs: Int64 { timesByNode.lazy.map { $0.milliseconds }.max() ?? 0 }
 
   fileprivate var byKind: [Self] { split { $0.kind == $1.kind } }
-  fileprivate var byMechanism: [Self] { split { $0.mechanism == $1.mechanism } }
+  fileprivate var byMechanism: [Self] {
+    split { $0.mechanism == $1.mechanism && $0.drop == $1.drop }
+  }
 
   /// Groups the entries by a property that has few values, in order of first appearance.
   private func split(by isAlike: (Element, Element) -> Bool) -> [Self] {

@@ -24,12 +24,6 @@ extension Incident {
     return findings.borrowed.first { $0.bug != nil && $0.severity >= .warning }?.bug
   }
 
-  /// True if the advice of a task names the bug.
-  package var hasTaskWithBug: Bool {
-    for case .finding(let finding) in tasks.map(\.source) where finding.bug != nil { return true }
-    return malfunction?.isOngoing == true
-  }
-
   /// True while a part of Nacos does not work, so that the harm keeps growing.
   var isMalfunctioning: Bool {
     malfunction?.isOngoing == true || nodeProblems.contains { $0.kind == .oldMode && !$0.isOver }
@@ -80,6 +74,11 @@ extension Incident {
       .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
       .offlineLostInBurst, .undoneByPeer
     ).first { $0.subject.isSame(as: subject) && $0.measured[.backAfterMs] != nil }
+  }
+
+  /// True if a deployment left instances offline, because they kept the state of their predecessors.
+  package var hasInheritedOffline: Bool {
+    findings.borrowed.contains { $0.matches(.offlineInherited, .deploy) }
   }
 
   /// Whether a node fell behind, and no node problem explains that.

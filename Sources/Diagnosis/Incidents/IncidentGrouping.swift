@@ -85,17 +85,17 @@ struct IncidentGrouping {
 
   /// The classes of incidents, the worst first.
   private enum Urgency: Comparable {
-    case hurtsNow, faultNow, ranAtUntil, hasHurt, task, thingToCheck, recentFault, oldThingToCheck,
+    case ranAtUntil, hurtsNow, faultNow, hasHurt, task, thingToCheck, recentFault, oldThingToCheck,
       other
   }
 
   private func urgency(of incident: Incident) -> Urgency {
-    let hasTask = incident.hasCertainTask
-    if hasTask, incident.hurtsNow { return .hurtsNow }
-    if hasTask, incident.isActiveFault { return .faultNow }
     if let until = scope.until, incident.severity >= .warning, incident.wasRunning(at: until) {
       return .ranAtUntil
     }
+    let hasTask = incident.hasCertainTask
+    if hasTask, incident.hurtsNow { return .hurtsNow }
+    if hasTask, incident.isActiveFault { return .faultNow }
     if incident.findings.callCount > 0 || !incident.harm.isEmpty { return .hasHurt }
     let isRecent = scope.span.to.map { $0 - incident.interval.end < CivilCalendar.day } ?? true
     if isRecent, incident.emptiedCount > 0 { return .hasHurt }

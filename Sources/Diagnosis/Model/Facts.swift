@@ -117,8 +117,8 @@ package struct Facts: Sendable {
   package var selectedSpan = Interval()
   /// The time given with `--until`, if the logs go on after it.
   var until: Int64?
-  /// True if a time range or an incident was selected, and that hides no task.
-  var showsAllTasks = false
+  /// The number of open tasks, as the answer counts them, that the filters leave out.
+  package internal(set) var hiddenTaskCount = 0
   /// The numbers of the incidents before the first filter; nil without a filter.
   var unfilteredNumbers: IncidentNumbers?
   /// Set if no line lies between `--since` and `--until`, in which case the other facts mean nothing.

@@ -7,6 +7,7 @@ extension Facts {
   package struct WrongListing: Sendable, Equatable {
     package typealias Kind = Detectors.WrongListing.Kind
     package typealias Mechanism = Detectors.WrongListing.Mechanism
+    package typealias Drop = Detectors.WrongListing.Drop
 
     package var kind: Kind
     package var subject: Subject
@@ -19,6 +20,7 @@ extension Facts {
     package var isCutShort = false
     package internal(set) var isCertain = true
     package var mechanism = Mechanism.unknown
+    package var drop: Drop?
     /// The ids of the requests that the list contradicts, oldest first.
     package var operations: [String] = []
     /// The ids of the finding that reports it, and of the node problem that explains it.
@@ -50,6 +52,7 @@ extension Facts {
       isCutShort = row.isCutShort
       isCertain = row.isCertain
       mechanism = row.mechanism
+      drop = row.drop
       roster = row.roster
       emptyRange = row.emptyPeriod
     }

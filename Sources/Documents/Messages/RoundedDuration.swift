@@ -14,7 +14,7 @@ package struct RoundedDuration: MessageArgument, Hashable {
 
   package let milliseconds: Int64
   private let precision: Precision
-  private let hasTwoUnits: Bool
+  package let hasTwoUnits: Bool
 
   /// With `wholeSeconds`, a short duration has no decimals either, which suits sentences.
   package init(_ milliseconds: Int64, wholeSeconds: Bool = false) {

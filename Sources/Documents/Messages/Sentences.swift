@@ -27,6 +27,13 @@ package enum Sentences {
     return sentences
   }
 
+  /// Two Chinese characters count as a word.
+  package static func wordCount(_ text: String) -> Int {
+    let scalars = text.unicodeScalars
+    return scalars.split { $0 == " " || $0.value >= 0x3000 }.count
+      + scalars.count(where: \.properties.isIdeographic) / 2
+  }
+
   package static func withoutStop(_ sentence: String) -> String {
     sentence.last == "." || sentence.last == "。" ? String(sentence.dropLast()) : sentence
   }

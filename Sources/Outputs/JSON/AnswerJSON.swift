@@ -57,7 +57,7 @@ package enum AnswerJSON {
     // Where no log at all was read, the short answer leaves the reasons to stderr.
     let problems = wording.facts.nodes.isEmpty ? wording.facts.inputProblems : []
     let reasons = problems.map { words($0.source) + ": " + wording.localized($0.message) }
-    let unread = answer.scope + answer.caveats + reasons
+    let unread = answer.scope + answer.subjectLines + answer.caveats + reasons
     // Wrong listings come first, and failures before successes.
     let happened = (entries(.happened) + answer.askedFindings.entries).sorted(on: \.weight, by: >)
       .prioritizing(\.isWrongListing)
@@ -65,7 +65,7 @@ package enum AnswerJSON {
     return JSONWriter.document("nacoscope.answer/1", words.redactor, openDepth: 0) { json in
       json.member("notice", notice(words.language))
       json.member("state", answer.verdict.state)
-      json.member("verdict", text(answer.verdict.headline))
+      json.member("verdict", text(answer.verdict.text))
       json.member("incidents", textIfAny(answer.incidents))
       json.member("incident", wording.incidents.first?.number)
       json.member("title", summary.map { text($0.title) })

@@ -6,20 +6,22 @@ struct KeyFigures: SectionBuilder {
 
   /// The time of an incident, up to the end of the logs if it is not over; nil if the logs have no times.
   func period(of incident: Incident) -> ClosedRange<Int64>? {
-    guard let from = incident.interval.from, clock.isKnown(from) else { return nil }
-    return from...max(from, (incident.isOver ? incident.interval.to : facts.span.to) ?? from)
+    guard let from = incident.period.from, clock.isKnown(from) else { return nil }
+    return from...max(from, (incident.isOver ? incident.period.to : facts.span.to) ?? from)
   }
 
   /// The failed calls, duration, services and nodes of all incidents; time in which several overlap counts once.
   func figures() -> [(value: RichText, label: RichText)] {
-    let incidents = wording.incidents
     let calls = facts.failedCalls.callCount
     let hasConsumers =
       calls > 0 || facts.input.logs == .applications || !facts.applications.isEmpty
-    var figures: [(value: RichText, label: RichText)] = [
-      hasConsumers
-        ? ("\(calls)", words(WordingPage.failedCalls)) : ("?", words(WordingPage.noConsumerLogs))
-    ]
+    guard hasConsumers else { return figuresOfNacos + [("?", words(WordingPage.noConsumerLogs))] }
+    return [("\(calls)", words(WordingPage.failedCalls))] + figuresOfNacos
+  }
+
+  private var figuresOfNacos: [(value: RichText, label: RichText)] {
+    let incidents = wording.incidents
+    var figures: [(value: RichText, label: RichText)] = []
     let periods = incidents.compactMap(period(of:)).sorted(on: \.lowerBound, by: <)
     var total: Int64 = 0
     var end = Int64.min

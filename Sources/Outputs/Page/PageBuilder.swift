@@ -1,6 +1,6 @@
 import Primitives
 
-/// Lays out the HTML report: verdict, key figures, members and chart, then tasks, incidents and collapsed details.
+/// Lays out the HTML report: verdict, key figures, open tasks, members and chart, then incidents and collapsed details.
 struct PageBuilder: SectionBuilder {
   /// The maximum number of card items and of instance table rows; the JSON report has them all.
   static let maxRows = 200
@@ -12,16 +12,16 @@ struct PageBuilder: SectionBuilder {
   let wording: Wording
 
   func page() -> HTMLPage {
-    let answer = ShortAnswer(wording)
     let postMortem = PostMortem(wording)
+    let answer = postMortem.answer
     var page = HTMLPage(
-      title: words(WordingHeading.report), headline: answer.verdict.headline,
+      title: words(WordingHeading.report), headline: answer.verdict.text,
       tone: bandTone(answer.verdict),
       notes: postMortem.closing + [.paragraph(answer.header + ScopeNotes(wording).clockNote())]
         + postMortem.caveats,
-      sections: members() + ActivitySection(wording).build())
+      sections: [])
     if !wording.incidents.isEmpty {
-      page.title = .strong(answer.verdict.headline)
+      page.title = .strong(answer.verdict.text)
       page.headline = postMortem.title
       page.figures = KeyFigures(wording).figures()
       if !postMortem.isVerdictOnMain {
@@ -39,6 +39,7 @@ struct PageBuilder: SectionBuilder {
         page.sections.append(.init(title: words(title), content: .cards(cards, tone)))
       }
     }
+    page.sections += members() + ActivitySection(wording).build()
     page.sections +=
       HTMLPage.sections(postMortem.askedFindings) + incidents(postMortem)
       + InstanceTable(wording).build()
@@ -56,7 +57,7 @@ struct PageBuilder: SectionBuilder {
     switch verdict.state {
     case .toDo, .toCheck: verdict.tone
     case .over, .well:
-      wording.incidents.isEmpty && facts.failedCalls.callCount == 0 ? .shown : .notice
+      verdict.isAllClear && facts.failedCalls.callCount == 0 ? .shown : .notice
     case .unknown: nil
     }
   }
@@ -82,9 +83,7 @@ struct PageBuilder: SectionBuilder {
       return [.init(title: words(WordingPage.happened), content: .blocks(postMortem.routineEvents))]
     }
     let isLong = facts.span.end - facts.span.start > Self.maxSingleChartMs
-    // The cards already have the tasks.
-    let detail = IncidentChapter.Detail(
-      maxServices: Self.maxRows, hasChart: isLong, hasTasks: false)
+    let detail = IncidentChapter.Detail(maxRows: Self.maxRows, hasChart: isLong)
     guard wording.incidents.count > 1 else {
       var blocks = main.parts(level: 2, detail)
       blocks.insert(.paragraph(main.facts), at: 1)

@@ -83,7 +83,7 @@ struct DisplayLimits {
       cut { $0.entries[.happened] = 0 }
       cut { $0.hasClosing = false }
       // Next to a summary, the commands fit only at the cost of advice on things to check.
-      if hasToDo, commands > 0, longest > 0, !answer.summary.isEmpty {
+      if hasToDo, commands > 0, longest > 0, answer.lead != nil {
         cut { $0.advised[.toCheck] = 0 }
         shorten(.toCheck, to: 0)
       }

@@ -6,6 +6,12 @@ package struct ShortAnswerText {
   ///
   /// Only further tasks, late sync and heartbeats, the findings of `--only`, the incidents and the exit status come on top.
   static let maxLines = 14
+  /// The same for an answer that opens with the summary of an incident.
+  private static let maxLinesWithLead = 18
+  /// The line by which the cause must have begun.
+  private static let causeLine = 5
+  /// The number of tasks that always have their first step.
+  private static let minAdvisedTasks = 3
   /// The maximum number of entries under a heading, except with `--all`.
   static let maxEntries = 12
   /// The minimum terminal width at which times get their own column.
@@ -44,7 +50,7 @@ package struct ShortAnswerText {
   /// Renders only the verdict and the note on the exit status, without a newline.
   package static func verdict(_ diagnosis: Diagnosis, _ options: RenderOptions) -> String {
     let renderer = Self(Wording(diagnosis, options), options)
-    let sentences = [ShortAnswer(renderer.wording).verdict.headline] + renderer.exitNote
+    let sentences = [ShortAnswer(renderer.wording).verdict.text] + renderer.exitNote
     return renderer.writer.line(sentences.joined(separator: renderer.words.gap))
   }
 
@@ -65,13 +71,15 @@ package struct ShortAnswerText {
     var lines = head(answer)
     // The closing sentence would be about past events, which the findings of `--only` replace.
     if !answer.askedFindings.entries.isEmpty { answer.closing = RichText() }
-    var limits = limits(for: answer, room: Self.maxLines - lines.count)
+    let room = (answer.lead == nil ? Self.maxLines : Self.maxLinesWithLead) - lines.count
+    var limits = limits(for: answer, room: room)
     if mixesIncidents(answer, limits) {
       answer.parts.removeAll { $0.title == .happened }
       if !wording.facts.nodeProblems.isEmpty { answer.closing = RichText() }
-      limits = self.limits(for: answer, room: Self.maxLines - lines.count)
+      limits = self.limits(for: answer, room: room)
     }
     limits.namesAllTasks = true
+    if answer.lead != nil, lines.count + 1 < Self.causeLine { lines += limits.gap }
     lines += body(answer, limits)
     lines += section(answer.askedFindings, wording.options.showsAll ? .unlimited : DisplayLimits())
     if !answer.incidentLines.isEmpty { lines += limits.gap + incidentList(answer.incidentLines) }
@@ -84,12 +92,14 @@ package struct ShortAnswerText {
   private func limits(for answer: ShortAnswer, room: Int) -> DisplayLimits {
     if wording.options.showsAll { return .unlimited }
     let candidates = DisplayLimits.all(for: answer)
-    return candidates.first { body(answer, $0).count <= room } ?? candidates[candidates.count - 1]
+    return candidates.first {
+      body(answer, $0).count + (answer.lead == nil ? 0 : $0.gap.count) <= room
+    } ?? candidates[candidates.count - 1]
   }
 
   /// A few events picked from several incidents would read as part of the summary's story.
   private func mixesIncidents(_ answer: ShortAnswer, _ limits: DisplayLimits) -> Bool {
-    guard !answer.incidentLines.isEmpty, !answer.summary.isEmpty, wording.facts.nodes.count > 1,
+    guard !answer.incidentLines.isEmpty, answer.lead != nil, wording.facts.nodes.count > 1,
       wording.facts.input.logs != .applications,
       let events = answer.parts.first(where: { $0.title == .happened })
     else { return false }
@@ -98,10 +108,11 @@ package struct ShortAnswerText {
 
   /// The opening lines: the verdict and log summary (on one line if they fit), then notes on missing input.
   private func head(_ answer: ShortAnswer) -> [String] {
-    let isClear =
-      answer.verdict.isClear && wording.incidents.isEmpty && !wording.facts.hasSeriousRisk
-    let text = [answer.verdict.headline, answer.incidents].joined(separator: words.gap)
-    let verdict = RichText.toned((isClear ? "✓ " : "● ") + .strong(text), answer.verdict.tone)
+    let text =
+      [answer.verdict.headline, answer.incidents].joined(separator: words.gap)
+      + answer.verdict.limit
+    let mark: RichText = answer.verdict.isAllClear ? "✓ " : "● "
+    let verdict = RichText.toned(mark + .strong(text), answer.verdict.tone)
     let both = writer.line(verdict + "  " + .toned(answer.header, .faint))
     if TextColumns.width(both) <= writer.width { return [both] + wrapped(answer.scope) }
     let header = answer.header.pieces.split(separator: .own(" · "))
@@ -109,11 +120,26 @@ package struct ShortAnswerText {
     return wrapped([verdict] + header.map { .toned($0, .faint) } + answer.scope)
   }
 
+  /// The cause, the life of what was asked about, a line for each kind of harm, and the story.
+  private func summary(of answer: ShortAnswer) -> [String] {
+    guard let lead = answer.lead else { return wrapped(answer.subjectLines) }
+    let labels = lead.harms.map { writer.line(.toned(words($0.kind), .trouble)) }
+    let column = width(of: HarmKind.allCases.map(words.text)) + 2
+    let harms = zip(labels, lead.harms).flatMap { label, line in
+      writer.wrapped(line.text, prefix: "  " + TextColumns.padded(label, column))
+    }
+    return wrapped([lead.cause]) + harms + wrapped(answer.subjectLines)
+      + wrapped([lead.story].filter { !$0.isEmpty })
+  }
+
   /// The summary, the entries and the closing sentences.
   private func body(_ answer: ShortAnswer, _ limits: DisplayLimits) -> [String] {
-    var lines: [String] = []
-    if !answer.summary.isEmpty { lines = limits.gap + writer.wrapped(answer.summary) }
-    lines += answer.parts.flatMap { section($0, limits) }
+    var lines = summary(of: answer)
+    var taskCount = 0
+    for part in answer.parts {
+      lines += section(part, limits, advising: part.hasTasks ? Self.minAdvisedTasks - taskCount : 0)
+      if part.hasTasks { taskCount += part.entries.count }
+    }
     let all = answer.parts.flatMap(\.entries)
     let shown = answer.parts.flatMap(limits.shown)
     let podFaults = answer.parts.flatMap { part in
@@ -127,8 +153,10 @@ package struct ShortAnswerText {
     return lines + wrapped(answer.caveats)
   }
 
-  /// The heading, the entries that are shown, and how to get the rest.
-  private func section(_ part: ShortAnswer.AnswerSection, _ limits: DisplayLimits) -> [String] {
+  /// The heading, the entries that are shown, and how to get the rest; the first `advising` ones have a step.
+  private func section(
+    _ part: ShortAnswer.AnswerSection, _ limits: DisplayLimits, advising: Int = 0
+  ) -> [String] {
     let shown = limits.shown(of: part)
     guard !shown.isEmpty else { return part.hasTasks ? omissionNote(part.entries.count) : [] }
     let tone: SemanticColor? = part.title == .leftToDo ? .trouble : .warning
@@ -141,7 +169,8 @@ package struct ShortAnswerText {
     let column = writer.width >= Self.narrow && widest <= maxWidth ? widest : nil
     let indent = column.map { 2 + $0 } ?? 4
     for (place, entry) in shown.enumerated() {
-      var texts = texts(of: entry, at: place, under: part.title, limits)
+      var texts = texts(
+        of: entry, at: place, under: part.title, limits, needsStep: place < advising)
       var commands = entry.commands
       if commands.count > (limits.onlyNames(at: place, under: part.title) ? 0 : limits.commands) {
         let note = WordingVerdict.commands(count: commands.count, option: allOption)
@@ -158,7 +187,7 @@ package struct ShortAnswerText {
       let hasFailures =
         shown.count(where: \.isFailedRequest) < part.entries.count(where: \.isFailedRequest)
       lines += omissionNote(part.entries.count - shown.count, hasFailures: hasFailures)
-    } else if limits.onlyNames(at: shown.count - 1, under: part.title) {
+    } else if shown.count > advising, limits.onlyNames(at: shown.count - 1, under: part.title) {
       lines += wrapped([words(WordingAnswer.taskDetails(option: allOption))], indent: 2)
     } else if limits.hasGaps, shown.contains(where: \.omitsSteps) {
       let hint = words(WordingAnswer.moreSteps(option: allOption))
@@ -169,13 +198,18 @@ package struct ShortAnswerText {
 
   /// As much of an entry as the limits allow; each text begins a line.
   private func texts(
-    of entry: ShortAnswer.Entry, at place: Int, under title: WordingAnswer, _ limits: DisplayLimits
+    of entry: ShortAnswer.Entry, at place: Int, under title: WordingAnswer, _ limits: DisplayLimits,
+    needsStep: Bool
   ) -> [RichText] {
-    if limits.onlyNames(at: place, under: title) { return [entry.gist ?? entry.advice] }
+    func shortened(hasStep: Bool) -> RichText {
+      let step = Sentences.split(formatted: entry.advice).prefix(
+        hasStep || entry.gist == nil ? 1 : 0)
+      return (entry.texts(.harm).prefix(1) + step).joined(separator: words.gap)
+    }
+    if limits.onlyNames(at: place, under: title) { return [shortened(hasStep: needsStep)] }
     var texts = Array(entry.lines(words).prefix(limits.linesPerEntry))
-    if !limits.advises(entry, at: place, under: title), let gist = entry.gist {
-      let opening = Sentences.split(formatted: entry.advice).prefix(limits.hasShortAdvice ? 1 : 0)
-      texts[0] = ([gist] + opening).joined(separator: words.gap)
+    if !limits.advises(entry, at: place, under: title), entry.gist != nil {
+      texts[0] = shortened(hasStep: needsStep || limits.hasShortAdvice)
     } else if place == 0 || limits.linesPerEntry > 1 {
       texts += entry.texts(.proof)
     }

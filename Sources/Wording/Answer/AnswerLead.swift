@@ -3,8 +3,11 @@ package struct AnswerLead {
   package let incident: Incident
   let summary: IncidentSummary
 
-  /// The summary ends with its step only if the incident is over; otherwise the tasks that follow are that step.
-  var text: RichText { incident.isOver ? summary.text : summary.account }
+  /// One sentence, after the number of the incident if there are several.
+  package let cause: RichText
+  package var harms: [IncidentSummary.HarmLine] { summary.harms }
+  /// It ends with the step only if the incident is over; otherwise the tasks that follow are that step.
+  package let story: RichText
   /// The topics that the rest of the answer must not repeat.
   var selection: StatementSelection { summary.selection(withStep: incident.isOver) }
 
@@ -14,6 +17,13 @@ package struct AnswerLead {
     else { return nil }
     self.incident = incident
     summary = IncidentSummary(incident, wording)
+    if wording.incidents.count > 1, let number = incident.number {
+      cause = wording.words(WordingSummary.ofIncident(number: number, what: summary.cause))
+    } else {
+      cause = summary.cause
+    }
+    let step = incident.isOver ? summary.step : RichText()
+    story = [summary.story, step].joined(separator: wording.words.gap)
   }
 
   private static func needsSummary(_ incident: Incident, in facts: Facts) -> Bool {
@@ -27,7 +37,8 @@ package struct AnswerLead {
     case .loggedError, .emptyService, .other:
       guard case .history(let logs) = facts.input, logs != .applications else { return false }
       // An entry for an error names its reason, so the summary would only repeat it.
-      return incident.tasks.isEmpty || incident.mainFinding?.isIgnoredList == true
+      if incident.tasks.isEmpty || incident.mainFinding?.isIgnoredList == true { return true }
+      return incident.kind == .emptyService && incident.hasInheritedOffline
     }
   }
 }

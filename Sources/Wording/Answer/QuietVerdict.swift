@@ -19,6 +19,7 @@ struct QuietVerdict: SectionBuilder {
     case .rejectedInput: unknown(words(WordingScope.rejectedInput))
     case .nothingRead: unknown(words(WordingNote.nothingRead))
     case .allFiltered: unknown(words(WordingScope.nothingLeft))
+    case .noNamingLogs: unknown(words(WordingVerdict.listsUnseen))
     case .onlyCollections: unknown(words(WordingScope.onlyCollections))
     case .onlyRequests: unknown(words(WordingScope.onlyRequests))
     case .incomplete: unknown(words(WordingVerdict.incomplete))

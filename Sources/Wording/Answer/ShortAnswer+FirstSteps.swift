@@ -20,13 +20,13 @@ extension ShortAnswer {
   private static func cut(_ entry: Entry, _ words: Localizer) -> [Statement] {
     let statements = entry.statements
     let sentences = statements.map { Sentences.split(formatted: $0.text) }
-    let sizes = sentences.map { $0.map { wordCount($0.plainText) } }
+    let sizes = sentences.map { $0.map { Sentences.wordCount($0.plainText) } }
     // The advice for a command stays whole, because it has the command's limits.
     let isAdviceWhole = entry.keepsAdvice || !entry.commands.isEmpty
     var kept = zip(statements, sentences).map { statement, sentences -> Set<Int> in
       switch statement.role {
       case .step where isAdviceWhole, .proof: Set(sentences.indices)
-      case .harm, .cause, .state, .step: Set(sentences.indices.prefix(1))
+      case .cause, .harm, .detail, .state, .step: Set(sentences.indices.prefix(1))
       case .impact, .explanation, .action: []
       }
     }
@@ -49,10 +49,4 @@ extension ShortAnswer {
     }
   }
 
-  /// Two Chinese characters count as a word.
-  private static func wordCount(_ text: String) -> Int {
-    let scalars = text.unicodeScalars
-    return scalars.split { $0 == " " || $0.value >= 0x3000 }.count
-      + scalars.count(where: \.properties.isIdeographic) / 2
-  }
 }

@@ -64,6 +64,12 @@ package struct ShortAnswer {
     package var state: State
     /// One sentence, such as "2 things left to do".
     package var headline: RichText
+    /// A sentence on what the logs could not show, with the gap before it; usually empty.
+    package var limit = RichText()
+    /// True if nothing happened, nothing is hidden, and the logs would have shown it.
+    package var isAllClear = false
+
+    package var text: RichText { headline + limit }
 
     /// True if there is neither a task nor a doubt.
     package var isClear: Bool { state == .well || state == .over }
@@ -84,8 +90,10 @@ package struct ShortAnswer {
   package let header: RichText
   /// Caveats about the input, such as missing logs and active filters.
   package let scope: [RichText]
-  /// The summary of the main incident; empty unless the answer has a lead.
-  package let summary: RichText
+  /// The summary of the main incident, if its entries are not the better answer.
+  package let lead: AnswerLead?
+  /// The life of the instance or consumer that the user has asked about.
+  package let subjectLines: [RichText]
   /// A line on the changes that were late, and one on heartbeats after an offline; nil if there were none.
   package let lateSync, heartbeats: RichText?
   /// The findings of the rules of `--only`, which replace the past events.
@@ -111,14 +119,15 @@ package struct ShortAnswer {
     let builder = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
     self.incidentLines = incidentLines
     header = AnswerHeader(wording).text
-    summary = lead?.text ?? RichText()
+    self.lead = lead
     let toDo = builder.entries(wording.tasks.filter(\.isCertain))
     let toCheck = builder.entries(wording.tasks.filter { !$0.isCertain })
     verdict = builder.verdict(toDo: toDo.count, toCheck: toCheck.count)
     incidents = builder.incidentCount(after: verdict).map { wording.words($0) } ?? RichText()
     scope =
-      notes.sentences() + builder.unfinishedStarts() + builder.applicationNotes()
-      + InstanceLives(wording).lines + builder.leadingConsumerLines()
+      notes.sentences(countsHiddenTasks: !wording.tasks.isEmpty) + builder.unfinishedStarts()
+      + builder.applicationNotes()
+    subjectLines = InstanceLives(wording).lines + builder.leadingConsumerLines()
     lateSync = QuestionFlags(wording).lateSync
     heartbeats = QuestionFlags(wording).heartbeats
     askedFindings = AnswerSection(title: .findings, entries: builder.askedFindings())
@@ -154,8 +163,11 @@ extension ShortAnswer.Entry {
   }
 
   /// The entry with its time and the lines that prove it.
-  func listItem(_ wording: Wording) -> RichText {
-    [time.map(RichText.strong), paragraph(wording.words), wording.links(evidence, limit: 2)]
-      .compactMap(\.self).joined(separator: " ")
+  func listItem(_ wording: Wording, label: RichText? = nil) -> RichText {
+    let opening = [label, time].compactMap(\.self).joined(separator: wording.words.comma)
+    let colon = label == nil ? RichText() : wording.words.closingColon
+    let head = opening.isEmpty ? opening : .strong(opening + colon)
+    return [head, paragraph(wording.words), wording.links(evidence, limit: 2)].joined(
+      separator: " ")
   }
 }

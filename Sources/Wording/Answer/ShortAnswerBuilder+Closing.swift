@@ -88,10 +88,10 @@ extension ShortAnswerBuilder {
     }
     if facts.nodes.count == 1, isRoutine { return nil }
     let end = isEndKnown ? nil : time(facts.nodeProblems.compactMap(\.interval.to).max())
-    return paragraph(end.map { words(WordingVerdict.recovered(time: $0)) }, stepAgainstRepeat)
+    return paragraph(end.map { words(WordingVerdict.recovered(time: $0)) }, followUp)
   }
 
-  private var stepAgainstRepeat: RichText? {
+  private var followUp: RichText? {
     // A misconfiguration that ended has been fixed, so earlier problems need no advice.
     let fixes = facts.nodeProblems.filter { $0.kind == .misconfigured }.compactMap(\.interval.to)
     for group in NodeProblemGroup.of(facts.nodeProblems) {
@@ -99,7 +99,7 @@ extension ShortAnswerBuilder {
         fixes.allSatisfy({ $0 < group.interval.upperBound }),
         let advice = ProblemGroupWording(wording).advice(group).first
       else { continue }
-      return wording.asSentence(words(WordingVerdict.againstRepeat(step: words.clause(advice))))
+      return wording.asSentence(words(WordingVerdict.followUp(step: words.clause(advice))))
     }
     return nil
   }

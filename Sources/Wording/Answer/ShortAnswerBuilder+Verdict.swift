@@ -27,12 +27,16 @@ extension ShortAnswerBuilder {
 
   /// The verdict, given the numbers of entries to do and to check.
   func verdict(toDo: Int, toCheck: Int) -> Verdict {
-    switch (toDo, toCheck) {
-    case (0, 0): verdictWithoutTasks()
-    case (0, _): verdict(.toCheck, WordingVerdict.toCheck(count: toCheck))
-    case (_, 0): verdict(.toDo, WordingVerdict.toDo(count: toDo))
-    default: verdict(.toDo, WordingVerdict.both(checks: toCheck, count: toDo))
-    }
+    var verdict =
+      switch (toDo, toCheck) {
+      case (0, 0): verdictWithoutTasks()
+      case (0, _): verdict(.toCheck, WordingVerdict.toCheck(count: toCheck))
+      case (_, 0): verdict(.toDo, WordingVerdict.toDo(count: toDo))
+      default: verdict(.toDo, WordingVerdict.both(checks: toCheck, count: toDo))
+      }
+    if facts.missesRequests { verdict.limit = words.gap + words(WordingVerdict.requestsUnseen) }
+    verdict.isAllClear = verdict.isClear && wording.diagnosis.allowsAllClear
+    return verdict
   }
 
   func verdict(_ state: Verdict.State, _ headline: some MessageArgument) -> Verdict {
@@ -44,8 +48,14 @@ extension ShortAnswerBuilder {
     if let stale = staleListVerdict() { return stale }
     let quiet = QuietVerdict(wording).verdict
     // An all-clear requires logs that were fully read and understood.
-    guard quiet.state != .unknown else {
-      if hasNoFault { return quiet }
+    let isComplete = quiet.state != .unknown || AllClearCheck(facts).isOnlyNarrow
+    if isComplete, facts.hiddenTaskCount > 0 {
+      // An answer about one name is still a full answer about that name.
+      let state = facts.otherFilters.isEmpty ? Verdict.State.over : .unknown
+      return verdict(state, WordingVerdict.hidesTasks(count: facts.hiddenTaskCount))
+    }
+    if quiet.state == .unknown, hasNoFault { return quiet }
+    guard isComplete else {
       let isFew = isAboutErrors && facts.inputProblems.isEmpty
       return verdict(.unknown, isFew ? WordingVerdict.noCertainFault : .incomplete)
     }
@@ -66,7 +76,7 @@ extension ShortAnswerBuilder {
     }
     let open = wording.incidents.filter { !$0.isOver }
     guard !open.isEmpty else {
-      let end = lastEnd(of: wording.incidents.map(\.interval))
+      let end = lastEnd(of: wording.incidents.map(\.period))
       return end.map { .overSince(count: count, time: $0) } ?? .over(count: count)
     }
     let isCertain = open.flatMap(\.tasks).contains(where: \.isCertain)
@@ -105,14 +115,16 @@ extension ShortAnswerBuilder {
       return [words(WordingRegistry.raftUnproved)]
     }
     let isLimited = verdict.state == .unknown && !ScopeNotes(wording).skippedErrors().isEmpty
-    guard facts.input.logs != .applications, verdict.isClear || isLimited && facts.input.hasRecords
+    let unseen = wording.tasks.isEmpty ? facts.nodesWithoutNamingLogs : []
+    guard facts.input.logs != .applications,
+      verdict.isClear || isLimited && facts.input.hasRecords || !unseen.isEmpty
     else { return [] }
     var caveats: [WordingScope] = []
+    if !unseen.isEmpty, hasNoFault { caveats.append(.noNamingLogs(nodes: NameList(unseen))) }
     if facts.registry == nil, facts.unreadMemberCount != 0 {
       caveats.append(.unreadMembers(count: facts.unreadMemberCount))
     }
-    let accessLogs = facts.nodes.flatMap(\.logs).filter { $0.log == LogKind.access.name }
-    if accessLogs.allSatisfy({ $0.records == 0 }) { caveats.append(.noAccessLog) }
+    if facts.lacksAccessLogs { caveats.append(.noAccessLog) }
     return caveats.map { words($0) }
   }
 }

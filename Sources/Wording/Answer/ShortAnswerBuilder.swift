@@ -114,11 +114,6 @@ extension NodeTimeFormatter {
   func secondIfKnown(_ at: Int64?) -> RichText? { at.flatMap { isKnown($0) ? second($0) : nil } }
 }
 
-extension Facts {
-  /// True if a risk is more than a notice, which rules out a check mark.
-  package var hasSeriousRisk: Bool { risks.contains { $0.severity >= .warning } }
-}
-
 extension [Facts.Finding] {
   /// The interval that covers all the findings.
   var wholeInterval: Facts.Interval { Facts.Interval(around: map(\.interval)) }

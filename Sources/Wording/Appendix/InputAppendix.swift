@@ -185,7 +185,7 @@ struct InputAppendix: SectionBuilder {
         pcre2: RichText(tool.pcre2), version: RichText(tool.version)))
     var run: [DocumentBlock] = [.paragraph(versions)]
     if !facts.ownOutputs.isEmpty {
-      let files = wording.codes(facts.ownOutputs, separator: words.listComma)
+      let files = wording.codes(facts.ownOutputs)
       run.append(.paragraph(words(WordingScope.ownOutputs(files: files))))
     }
     let command = ([tool.name] + facts.arguments.map { words.text($0) }).map { Escaping.shell($0) }

@@ -1,96 +1,72 @@
 import Primitives
 
-/// The wrong listings of an incident, with a row for each service.
-struct ImpactTable {
-  let harm: Harm
+/// The wrong listings of an incident, with a row for each service and kind; what users felt most comes first.
+struct ImpactTable: IncidentPart {
+  let incident: Incident
   let wording: Wording
-  private var words: Localizer { wording.words }
 
-  /// The wrong listings of one service, or the sum of those that have no row of their own.
-  private struct Row {
-    var name: RichText
-    var harm: Harm
-    var isSum = false
-  }
-
-  private struct Column {
-    var heading: any MessageArgument
-    /// An empty cell is shown as a dash, and a column with only such cells is left out.
-    var cell: (Row) -> RichText
-  }
-
-  /// The columns from left to right.
-  private var columns: [Column] {
-    [
-      Column(heading: WordingPage.service) { $0.name },
-      Column(heading: WordingImpactTable.affected) { share(of: $0.harm) },
-      Column(heading: WordingImpactTable.stale) { listings($0.harm.of(.stale)) },
-      Column(heading: WordingImpactTable.missing) { listings($0.harm.of(.missing)) },
-      Column(heading: WordingImpactTable.empty) { listings($0.harm.emptiness, saysWho: $0.isSum) },
-      Column(heading: WordingImpactTable.subscribers) { subscribers(of: $0.harm) },
-    ]
-  }
-
-  /// The table, whose last row sums up the services beyond `maxRows`; empty without wrong listings.
+  /// The table, whose last rows sum up by kind what is beyond `maxRows`; empty without wrong listings.
   func blocks(maxRows: Int) -> [DocumentBlock] {
-    guard !harm.isEmpty else { return [] }
-    let rows = rows(limit: maxRows)
-    var table = Table(head: [], rows: rows.map { _ in [] })
-    for column in columns {
-      let cells = rows.map(column.cell)
-      guard !cells.allSatisfy(\.isEmpty) else { continue }
-      table.head.append(words(column.heading))
-      table.rows = zip(table.rows, cells).map { $0 + [$1.isEmpty ? "–" : $1] }
+    let all = incident.impactsByService
+    guard !all.isEmpty else { return [] }
+    let shown = all.count > maxRows ? max(1, maxRows - all.grouped(by: \.kind).count) : all.count
+    var rows = all.prefix(shown).map { row(of: $0.kind, $0.harm) }
+    rows += all.dropFirst(shown).grouped(by: \.kind).map { rest in
+      row(of: rest[0].kind, Harm(rest.flatMap(\.harm.rows)))
     }
-    return [.table(table)]
+    var head = [
+      words(WordingPage.service), say(.what), say(.instances), words(WordingHeading.nodes),
+      say(.longest), say(.subscribers),
+    ]
+    // The answers of the members show neither times nor pushes.
+    if !facts.input.hasRecords { head.removeLast(2) }
+    return [.table(Table(head: head, rows: rows.map { Array($0.prefix(head.count)) }))]
   }
 
-  private func rows(limit: Int) -> [Row] {
-    func row(_ service: Harm) -> Row {
-      Row(name: wording.subject(service.rows[0].subject.serviceOnly), harm: service)
-    }
-    let services = harm.byService
-    guard services.count > limit else { return services.map(row) }
-    let rest = services.dropFirst(limit - 1)
-    let name = words(WordingImpactTable.others(count: rest.count))
-    return services.prefix(limit - 1).map(row) + [
-      Row(name: name, harm: harm.joining(rest), isSum: true)
+  private func row(of kind: HarmKind, _ harm: Harm) -> [RichText] {
+    let service =
+      harm.serviceCount > 1
+      ? say(.others(count: harm.serviceCount)) : wording.subject(harm.rows[0].subject.serviceOnly)
+    let what: WordingImpactTable =
+      switch kind {
+      case .empty: .empty
+      case .missing: .missing
+      default: .stale
+      }
+    let longest = RoundedDuration(atLeastOneSecond: harm.longestMs)
+    return [
+      service, say(what), kind == .empty ? "–" : instances(of: harm), nodes(of: harm),
+      harm.isOver ? words(longest) : say(.soFar(time: longest)), subscribers(of: harm),
     ]
   }
 
-  // MARK: cells
-
-  private func share(of harm: Harm) -> RichText {
-    guard let total = harm.population else { return "\(harm.instanceCount)" }
-    return words(WordingImpactTable.share(count: harm.instanceCount, total: total))
-  }
-
-  /// Which instances were listed wrongly, on which nodes and for how long.
-  private func listings(_ harm: Harm, saysWho: Bool = true) -> RichText {
-    guard !harm.isEmpty else { return RichText() }
-    let nodes = HarmWording(wording).place(of: harm)
-    let time = HarmWording(wording).duration(of: harm)
-    guard saysWho else { return words(WordingImpactTable.emptyCell(nodes: nodes, time: time)) }
-    return words(WordingImpactTable.cell(nodes: nodes, time: time, who: instances(of: harm)))
-  }
-
-  /// The addresses of a few instances, or else their number.
+  /// The addresses of a few instances, or else their number and that of all instances.
   private func instances(of harm: Harm) -> RichText {
-    guard !harm.isWidespread,
+    if !harm.isWidespread,
       case let addresses = harm.instances.compactMap({ $0[0].subject.address }),
       addresses.count == harm.instanceCount
-    else { return words(WordingImpactTable.count(count: harm.instanceCount)) }
-    return wording.codes(addresses, separator: words.listComma)
+    {
+      return wording.codes(addresses)
+    }
+    guard let total = harm.population else { return "\(harm.instanceCount)" }
+    return say(.share(count: harm.instanceCount, total: total))
+  }
+
+  private func nodes(of harm: Harm) -> RichText {
+    let harmWording = HarmWording(wording)
+    if harm.isUniform, harmWording.areAll(harm.nodes) { return say(.all) }
+    return harmWording.names(harm.nodes, isOnEach: harm.isUniform)
+      ?? words(WordingMechanismCause.someNodes)
   }
 
   private func subscribers(of harm: Harm) -> RichText {
     let hosts = harm.subscribers.sorted()
-    guard let first = hosts.first else {
-      return wording.facts.input.hasRecords ? words(WordingImpactTable.noPush) : RichText()
-    }
+    guard let first = hosts.first else { return say(.noPush) }
     guard hosts.count <= Wording.maxNames || wording.options.hasAppendix else {
-      return words(WordingImpactTable.hosts(count: hosts.count, name: words.code(first)))
+      return say(.hosts(count: hosts.count, name: words.code(first)))
     }
-    return wording.codes(hosts, separator: words.listComma)
+    return wording.codes(hosts)
   }
+
+  private func say(_ message: WordingImpactTable) -> RichText { words(message) }
 }

@@ -4,18 +4,17 @@ import Primitives
 package struct IncidentChapter {
   /// How much a chapter shows.
   package struct Detail {
-    var maxServices: Int
+    var maxRows: Int
     var hasChart: Bool
     var hasReach: Bool
-    var hasTasks: Bool
 
     package init(
-      maxServices: Int, hasChart: Bool = true, hasReach: Bool = true, hasTasks: Bool = true
+      maxRows: Int, hasChart: Bool = true, hasReach: Bool = true
     ) {
-      self.maxServices = maxServices
+      self.maxRows = maxRows
       self.hasChart = hasChart
       self.hasReach = hasReach
-      self.hasTasks = hasTasks
+
     }
   }
 
@@ -36,12 +35,7 @@ package struct IncidentChapter {
 
   package var time: RichText {
     guard let from = incident.start, wording.clock.isKnown(from) else { return RichText() }
-    var period = Facts.Interval(from: from, to: incident.interval.to)
-    if !incident.nodeProblems.isEmpty {
-      let parts = incident.nodeProblems.map(\.interval) + incident.findingsOnCalls.map(\.interval)
-      period.to = Facts.Interval(around: parts + [incident.harm.interval]).to
-    }
-    return wording.period(period, isOver: incident.isOver)
+    return wording.period(incident.period, isOver: incident.isOver)
   }
 
   var state: RichText {
@@ -77,6 +71,15 @@ package struct IncidentChapter {
     return words(WordingSummary.during(time: time, what: period))
   }
 
+  /// The cause, a line for each kind of harm, and the rest; one paragraph for a story.
+  private var summary: [DocumentBlock] {
+    let summary = IncidentSummary(incident, wording)
+    guard !summary.harms.isEmpty else { return [.paragraph(summary.text)] }
+    let rest = [summary.story, summary.step].joined(separator: words.gap)
+    return [.paragraph(summary.cause), .list(summary.harms.map(\.text))]
+      + (rest.isEmpty ? [] : [.paragraph(rest)])
+  }
+
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
   package func parts(level: Int, _ detail: Detail) -> [DocumentBlock] {
     let builder = StatementBuilder(wording)
@@ -85,8 +88,9 @@ package struct IncidentChapter {
       let items = builder.items(role, of: statements)
       return items.isEmpty ? [] : [.list(items)]
     }
-    let table = ImpactTable(harm: incident.harm, wording: wording)
-    var impact = table.blocks(maxRows: detail.maxServices) + list(.impact)
+    let table = ImpactTable(incident, wording).blocks(maxRows: detail.maxRows)
+    // Failed calls are the first item of the list, and come before any wrong listing.
+    var impact = incident.mainCalls == nil ? table + list(.impact) : list(.impact) + table
     impact += QuestionFlags(wording).blocks(of: incident)
     if detail.hasChart { impact += IncidentChartBuilder(wording).chart(of: incident) }
     var cause = list(.explanation)
@@ -94,11 +98,11 @@ package struct IncidentChapter {
       cause.append(.table(reach))
     }
     let followUp = builder.items(.action, of: statements)
-    lazy var checklist = IncidentActions(incident, followUp: followUp, wording).blocks
+
     let parts: [(WordingHeading, [DocumentBlock])] = [
-      (.summary, [.paragraph(wording.paragraph(statements.filter { $0.role <= .step }))]),
+      (.summary, summary),
       (.impact, impact), (.cause, cause), (.timeline, IncidentTimeline(incident, wording).blocks),
-      (.actions, detail.hasTasks ? checklist : list(.action)),
+      (.actions, followUp.isEmpty ? [] : [.checklist(followUp)]),
     ]
     return parts.flatMap { wording.section($0, level: level, $1) }
   }

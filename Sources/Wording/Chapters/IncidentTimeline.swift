@@ -33,7 +33,7 @@ struct IncidentTimeline: IncidentPart {
     all += findings(areMain: all.isEmpty || [.loggedError, .other].contains(incident.kind))
     let end = endOfLogs(after: all)
     let rows = select(all, limit: Self.maxRows - end.count) + end
-    return wording.table([.time, .what], rows.map { [clock.second($0.at), $0.text()] })
+    return wording.table([.time, .event], rows.map { [clock.second($0.at), $0.text()] })
   }
 
   /// One milestone, or none if its time is unknown.
@@ -129,8 +129,22 @@ struct IncidentTimeline: IncidentPart {
     case .logHole: (.logHole(nodes: nodes), .logHoleEnds(nodes: nodes))
     case .misconfigured: (.misconfigured(nodes: nodes), .misconfiguredEnds(nodes: nodes))
     case .clientsCut where !problem.isFromAnswers: (.clientsSilent, .clientsBack)
-    default:
-      (.problem(what: words.clause(problem.title)), .problemEnds(time: clock.second(problem.start)))
+    default: (.event(what: words.clause(problem.titleAtStart)), end(of: problem, on: nodes))
+    }
+  }
+
+  private func end(of problem: Facts.NodeProblem, on nodes: NameList) -> WordingMilestone {
+    switch problem.kind {
+    case .split, .oneWay, .lossy: .networkEnds(nodes: nodes)
+    case .majorityLost: .majorityBack
+    case .heapFull: .slowEnds(nodes: nodes)
+    case .outOfFiles: .filesEnd(nodes: nodes)
+    case .database: .databaseBack(nodes: nodes)
+    case .diskFull: .diskEnds(nodes: nodes)
+    case .nameLookup: .lookupEnds(nodes: nodes)
+    case .oldMode: .oldModeEnds(nodes: nodes)
+    case .clientsCut: .instancesBack
+    default: .troubleEnds(nodes: nodes)
     }
   }
 
@@ -147,15 +161,19 @@ struct IncidentTimeline: IncidentPart {
 
   /// When each kind of wrong listing began and ended, and the requests that failed.
   private func totals() -> [Milestone] {
-    course(of: incident.harm) + emptiness(incident.harm.emptiness)
-      + requests(incident.operations.filter(\.isRejected))
+    // Without a node problem, the main request is where it began.
+    let requests = incident.operations.enumerated().filter { index, operation in
+      operation.isRejected || index == 0 && incident.kind == .operation
+    }
+    return course(of: incident.harm) + emptiness(incident.harm.emptiness)
+      + self.requests(requests.map(\.element))
   }
 
   func course(of all: Harm, _ priority: Milestone.Priority = .essential) -> [Milestone] {
     Facts.WrongListing.Kind.allCases.map(all.of).flatMap { harm -> [Milestone] in
       guard let first = harm.first else { return [] }
       let name = wording.instanceName(first.subject)
-      let nodes = HarmWording(wording).place(of: harm.beginning(with: first))
+      let nodes = HarmWording(wording).place(harm.beginning(with: first).nodes, isOnEach: true)
       let messages: (start: WordingMilestone, endOfAll: WordingMilestone) =
         switch first.kind {
         case .stale: (.becomesStale(instance: name, nodes: nodes), .staleEnds)
@@ -169,13 +187,15 @@ struct IncidentTimeline: IncidentPart {
     }
   }
 
+  /// When the service that was empty longest became so.
   private func emptiness(_ harm: Harm) -> [Milestone] {
-    guard let last = harm.instances.map({ $0[0] }).max(by: { $0.from < $1.from }) else { return [] }
-    let text: WordingMilestone =
-      harm.instanceCount > 1
-      ? .lastEmptied(count: harm.instanceCount)
-      : .emptiedOn(node: last.node, service: wording.subject(last.subject))
-    return milestone(at: last.from, .notable, text)
+    guard let rows = harm.instances.first,
+      let longest = rows.max(by: { $0.milliseconds < $1.milliseconds })
+    else { return [] }
+    let together = rows.filter { abs($0.from - longest.from) <= Facts.Timeline.usualDelayMs }
+    let nodes = HarmWording(wording).place(together.byNode.map(\.node), isOnEach: true)
+    let service = wording.subject(longest.subject)
+    return milestone(at: longest.from, .notable, .emptiedOn(nodes: nodes, service: service))
   }
 
   private func failedCalls() -> [Milestone] {
@@ -243,9 +263,12 @@ struct IncidentTimeline: IncidentPart {
 
   /// The first sign of each kind of finding, and the last one if the findings are the incident itself.
   private func findings(areMain: Bool) -> [Milestone] {
+    let trigger = incident.kind == .operation ? incident.mainFinding?.id : nil
     let chosen = incident.findings.borrowed.filter { finding in
       // The totals have the events of single instances.
-      if incident.harm.isWidespread, finding.isAboutInstance || finding.matches(.massExpiry) {
+      if incident.harm.isWidespread, finding.id != trigger,
+        finding.isAboutInstance || finding.matches(.massExpiry)
+      {
         return false
       }
       if areMain { return finding.severity > .info && !finding.isAboutCalls }
@@ -263,7 +286,7 @@ struct IncidentTimeline: IncidentPart {
       guard !first.isAboutInstance, hasEnd, areMain || first.isReason,
         let to = alike.compactMap(\.interval.to).max(), to - from >= CivilCalendar.second
       else { return start }
-      let end = WordingMilestone.lastSign(time: clock.second(from))
+      let end = WordingMilestone.lastSign(what: words.clause(first.title))
       return start + milestone(at: to, index == 0 ? priority : .detail, end)
     }
   }
@@ -279,6 +302,6 @@ struct IncidentTimeline: IncidentPart {
       let first = all.map(\.at).min(), let last = all.map(\.at).max(), let end = facts.span.to,
       end - first >= CivilCalendar.second
     else { return [] }
-    return milestone(at: max(end, last), .essential, .logsEnd(time: clock.second(first)))
+    return milestone(at: max(end, last), .essential, .logsEnd)
   }
 }

@@ -6,15 +6,17 @@ package struct PostMortem {
   private static let maxChapters = 100
   /// The Markdown lines that a report of one incident may have before its appendix, and so any chapter.
   private static let maxLines = 80
-  /// The rows of the table of services: for the main incident, and for each of the others.
-  private static let maxServices = (main: 12, other: 6)
+  /// The rows of the table of wrong listings: for the main incident, and for each of the others.
+  private static let maxRows = (main: 12, other: 6)
   /// The maximum number of events listed in a report without an incident.
   private static let maxRoutineEvents = 5
   /// Keeps the line after the title within the bytes by which `ToolOutputKind` recognises a report.
   private static let maxTitleLength = 300
+  /// The number of commands that a report without `--appendix` shows.
+  private static let maxCommands = 12
 
   private let wording: Wording
-  private let answer: ShortAnswer
+  package let answer: ShortAnswer
   private let incidents: [Incident]
   private var words: Localizer { wording.words }
   private var facts: Facts { wording.facts }
@@ -28,11 +30,16 @@ package struct PostMortem {
 
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
-    let opening = [.heading(title, level: 1), .paragraph(header)] + caveats
-    let ending = remainingTasks + askedFindings + standingRisks + routineEvents + closing
+    let opening = [.heading(title, level: 1), .paragraph(header)] + caveats + openTasks
+    let ending = askedFindings + risks + routineEvents + closing
     var freeLines = Self.maxLines
     if !hasSeveralIncidents { freeLines -= MarkdownReport.lineCount(opening + ending) }
-    let middle = overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) }
+    // Below the open tasks, the table needs a heading of its own.
+    var middle = overview
+    if !wording.tasks.isEmpty, hasSeveralIncidents {
+      middle.insert(.heading(words(WordingPage.incidents), level: 2), at: 0)
+    }
+    middle += chapters.flatMap { blocks(of: $0, maxLines: freeLines) }
     return appendingAppendix(to: opening + middle + ending + KnownProblemsSection(wording).blocks())
   }
 
@@ -50,7 +57,7 @@ package struct PostMortem {
     if wording.tasks.isEmpty, !facts.otherFilters.isEmpty, facts.inputProblems.isEmpty {
       return words(WordingReport.filteredTitle)
     }
-    if isVerdictTitle { return answer.verdict.headline }
+    if isVerdictTitle { return answer.verdict.text }
     let risks = wording.standingRisks.tasks
     guard let first = risks.first else { return words(WordingReport.uncertainTitle) }
     let count = Set(risks.map(\.group)).count
@@ -78,13 +85,14 @@ package struct PostMortem {
   }
 
   package var verdict: RichText {
-    let text = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
+    let text = RichText.toned(.strong(answer.verdict.text), answer.verdict.tone)
     return isVerdictOnMain ? text : words(WordingReport.apartFromMain(verdict: text))
   }
 
   /// Missing input and active filters, which a reader must know before trusting the rest.
   package var caveats: [DocumentBlock] {
-    let all = (answer.scope + answer.caveats + ScopeNotes(wording).limits()).filter { !$0.isEmpty }
+    let all = (answer.scope + answer.subjectLines + answer.caveats + ScopeNotes(wording).limits())
+      .filter { !$0.isEmpty }
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }
 
@@ -104,6 +112,30 @@ package struct PostMortem {
     return table + [.paragraph(words(note))]
   }
 
+  /// All that is left to do or to check, with the commands.
+  private var openTasks: [DocumentBlock] {
+    let builder = ShortAnswerBuilder(wording)
+    var items: [RichText] = []
+    var commands: [String] = []
+    for alike in wording.tasks.grouped(by: \.isCertain).flatMap({ $0.grouped(by: \.checklistGroup) }
+    ) {
+      let label = words(alike[0].isCertain ? WordingScreen.toDo : .toCheck)
+      for entry in builder.entries(alike) {
+        var item = entry.listItem(wording, label: label)
+        if wording.options.hasAppendix || commands.count + entry.commands.count <= Self.maxCommands
+        {
+          commands += entry.commands
+        } else {
+          item += words.gap + words(WordingAction.commandsDeferred(count: entry.commands.count))
+        }
+        items.append(item)
+      }
+    }
+    guard !items.isEmpty else { return [] }
+    let block = commands.isEmpty ? [] : [DocumentBlock.command(commands.joined(separator: "\n"))]
+    return wording.section(.open, [.checklist(items)] + block)
+  }
+
   // MARK: incidents
 
   /// The main incident and all that are at least a warning, the worst first.
@@ -119,10 +151,10 @@ package struct PostMortem {
       let opening: [DocumentBlock] = [.heading(chapter.title, level: 2), .paragraph(chapter.facts)]
       return opening + chapter.parts(level: 3, detail)
     }
-    guard !wording.options.hasAppendix else { return blocks(.init(maxServices: .max)) }
-    var detail = IncidentChapter.Detail(maxServices: Self.maxServices.main)
+    guard !wording.options.hasAppendix else { return blocks(.init(maxRows: .max)) }
+    var detail = IncidentChapter.Detail(maxRows: Self.maxRows.main)
     if chapter.incident.rank != 0 {
-      detail.maxServices = Self.maxServices.other
+      detail.maxRows = Self.maxRows.other
       // One instance can illustrate a story, but stands for little of a total.
       detail.hasChart = !chapter.incident.harm.isWidespread
       detail.hasReach = ReachTable(wording).isNeeded(for: chapter.incident)
@@ -134,19 +166,6 @@ package struct PostMortem {
       all = blocks(detail)
     }
     return all
-  }
-
-  /// The open tasks of the incidents that have no chapter.
-  private var remainingTasks: [DocumentBlock] {
-    let described = Set(chapters.map(\.incident.rank))
-    let tasks = incidents.filter { !described.contains($0.rank) }.flatMap(\.tasks)
-    guard !tasks.isEmpty else { return [] }
-    return wording.section(.otherActions, checklist(ShortAnswerBuilder(wording).entries(tasks)))
-  }
-
-  private func checklist(_ entries: [ShortAnswer.Entry]) -> [DocumentBlock] {
-    [.checklist(entries.map { $0.listItem(wording) })]
-      + IncidentActions.blocks(ofCommands: entries.flatMap(\.commands))
   }
 
   // MARK: ending
@@ -182,18 +201,14 @@ package struct PostMortem {
       + wording.leftOut(entries.count - shown.count)
   }
 
-  /// The open tasks that belong to no incident, and the risks that the members' answers show.
-  private var standingRisks: [DocumentBlock] {
-    let builder = ShortAnswerBuilder(wording)
-    let entries = builder.entries(wording.standingRisks.tasks) + builder.risks()
-    guard !entries.isEmpty else { return [] }
-    if hasSeveralIncidents {
-      return [.heading(words(WordingReport.outsideIncidents), level: 2)] + checklist(entries)
-    }
-    let risks = entries.flatMap { $0.lines(words) + $0.evidence.prefix(1).map(wording.link) }
-    let label = RichText.strong(words(WordingReport.risks(count: entries.count)))
-    return [.paragraph(label + words.colon + risks.joined(separator: " "))]
-      + IncidentActions.blocks(ofCommands: entries.flatMap(\.commands))
+  /// The risks that the members' answers show.
+  private var risks: [DocumentBlock] {
+    let risks = ShortAnswerBuilder(wording).risks()
+    guard !risks.isEmpty else { return [] }
+    let label = RichText.strong(words(WordingReport.risks(count: risks.count)))
+    return [
+      .paragraph(label + words.colon + risks.map { $0.paragraph(words) }.joined(separator: " "))
+    ]
   }
 
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.

@@ -63,7 +63,7 @@ package struct HarmChartBuilder: SectionBuilder {
         TimelineChart.Bar(
           from: rows[0].from, to: end, shade: .init(kind),
           tooltip: clock.span(rows.interval) + " · "
-            + HarmWording(wording).totals(of: Harm(rows)).joined(separator: words.gap))
+            + HarmWording(wording).text(on: Harm(rows)))
       }
     }
     return TimelineChart.NodeTrack(

@@ -8,6 +8,7 @@ extension ProblemTexts {
   package init(exampleOf rule: Rule, _ variant: String) {
     func sample(_ name: String) -> Message? {
       if RulePlaceholder(rawValue: name) == .removal { return WordingRemoval.unknown.message }
+      if RulePlaceholder(rawValue: name) == .ended { return 0.message }
       let isDuration = Measure(rawValue: name)?.isDuration == true
       return isDuration ? WordingNote.sampleDuration.message : Message(Self.samples[name] ?? "…")
     }

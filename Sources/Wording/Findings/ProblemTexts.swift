@@ -7,15 +7,18 @@ package struct ProblemTexts {
   package var advice: [Message] = []
   /// The title in the present tense, for a problem that continues.
   package var ongoingTitle: Message?
+  /// Replaces the advice for a problem that is over.
+  package var followUp: Message?
 
   package init(
     title: Message = Message(), text: Message = Message(), advice: [Message] = [],
-    ongoingTitle: Message? = nil
+    ongoingTitle: Message? = nil, followUp: Message? = nil
   ) {
     self.title = title
     self.text = text
     self.advice = advice
     self.ongoingTitle = ongoingTitle
+    self.followUp = followUp
   }
 
   /// The title for messages that show no text; for failed calls it also says where the time went.

@@ -31,35 +31,40 @@ struct DropWording: SectionBuilder {
     return clock.second(last)
   }
 
-  /// A sentence each on the services that are empty and the instances that are dropped, as far as there are any.
-  func ongoing(_ drops: Drops) -> [RichText] {
+  /// The statements on the services that are empty, and on the instances that are dropped or did not come back.
+  func statements(on incident: Incident) -> [Statement] {
+    let drops = incident.drops
     func counted(_ subjects: [Facts.Subject]) -> Counted {
       Counted(words(drops.number(subjects.count)), subjects.count)
     }
-    let services = drops.emptyServices
-    let instances = drops.ongoing
-    var sentences: [RichText] = []
-    if services.count == 1, !drops.isUndercounted {
-      sentences.append(words(WordingDrops.isEmpty(name: names(of: services))))
-    } else if !services.isEmpty {
-      let says = WordingDrops.areEmpty(count: counted(services), names: names(of: services))
-      sentences.append(words(says).capitalized)
+    var statements: [Statement] = []
+    func add(_ kind: HarmKind, _ message: WordingDrops) {
+      statements.append(Statement(on: kind, words(message).capitalized))
     }
-    if !instances.isEmpty {
-      let says = WordingDrops.areDropped(count: counted(instances), names: names(of: instances))
-      sentences.append(words(says))
+    let services = wording.firstFew(drops.emptyServices)
+    if drops.emptyServices.count == 1, !drops.isUndercounted {
+      let finding = incident.emptyServices.first {
+        $0.subject.serviceOnly == drops.emptyServices[0]
+      }
+      let since = clock.secondIfKnown(finding?.lastEmptiedAt)
+      add(.empty, since.map { .isEmptySince(name: services, time: $0) } ?? .isEmpty(name: services))
+    } else if !drops.emptyServices.isEmpty {
+      add(.empty, .areEmpty(count: counted(drops.emptyServices), names: services))
     }
-    return sentences
+    if !drops.ongoing.isEmpty {
+      add(.dropped, .areDropped(count: counted(drops.ongoing), names: names(of: drops.ongoing)))
+    }
+    if !drops.lost.isEmpty {
+      add(.dropped, .lost(count: drops.lost.count, names: names(of: drops.lost)))
+    }
+    return statements
   }
 
-  /// A sentence on the instances that did not come back; empty if there are none.
-  func lost(_ drops: Drops) -> RichText {
-    guard !drops.lost.isEmpty else { return RichText() }
-    return words(WordingDrops.lost(count: drops.lost.count, names: names(of: drops.lost)))
-  }
-
-  private func names(of subjects: [Facts.Subject]) -> RichText {
-    wording.firstFew(subjects) { wording.subject($0.short) }
+  /// A few instances by their addresses, and more by their services.
+  private func names(of instances: [Facts.Subject]) -> RichText {
+    guard instances.count > Wording.maxNames else { return wording.firstFew(instances) }
+    return wording.firstFew(
+      instances.map(\.serviceOnly).distinct, more: WordingNote.andMoreServices)
   }
 }
 

@@ -1,134 +1,146 @@
 import Primitives
 
-/// Words the totals of wrong listings.
+/// Words wrong listings, in sentences that are true of each instance that they count.
 struct HarmWording: SectionBuilder {
+  /// The most nodes that "or" joins.
+  private static let maxAlternatives = 3
+
   let wording: Wording
 
-  /// A sentence each on emptied services, stale instances and missing instances, as far as there are any.
-  func totals(of harm: Harm) -> [RichText] {
-    let emptiness = harm.emptiness
-    let missing = harm.of(.missing)
-    // One list of services is enough for the two.
-    let isNamed = emptiness.instanceCount == missing.serviceCount
-    return [
-      emptySentence(emptiness), sentence(on: harm.of(.stale)),
-      sentence(on: missing, withServices: !isNamed),
-    ].filter { !$0.isEmpty }
+  /// A statement for each kind of wrong listing, with the services in the order of their harm to the incident.
+  func statements(on harm: Harm, in incident: Incident? = nil) -> [Statement] {
+    harm.impacts.map { Statement(on: $0.kind, sentences(on: $0, in: incident)) }
   }
 
-  private func emptySentence(_ emptiness: Harm) -> RichText {
-    guard !emptiness.isEmpty else { return RichText() }
-    let count = emptiness.instanceCount
-    let names = services(of: emptiness)
-    let nodes = place(of: emptiness)
-    let time = duration(of: emptiness)
-    if count == 1 { return words(WordingHarm.wasEmpty(name: names, nodes: nodes, time: time)) }
-    return words(WordingHarm.wereEmpty(count: count, names: names, nodes: nodes, time: time))
+  func text(on harm: Harm) -> RichText { wording.paragraph(statements(on: harm)) }
+
+  func text(onMissing harm: Harm) -> RichText {
+    wording.paragraph(statements(on: harm).filter { $0.harmKind == .missing })
   }
 
-  /// How many instances of one kind were wrong, where and for how long; empty if there are none.
-  func sentence(on harm: Harm, withServices: Bool = true) -> RichText {
+  private func sentences(on impact: Impact, in incident: Incident?) -> RichText {
+    guard let fates = Fates(impact.harm) else { return RichText() }
+    let nameLimit = fates.longest == nil ? Wording.maxNames : Wording.maxNames - 1
+    var sentences = [sentence(on: fates.main, impact.kind, in: incident, nameLimit: nameLimit)]
+    if let others = fates.others {
+      let count = others.harm.instanceCount
+      let likewise = impact.kind == .missing ? WordingFate.othersMissing : WordingFate.others
+      sentences.append(
+        say(
+          impact.harm.isOver ? likewise(count, place(others), time(others)) : .earlier(count: count)
+        ))
+    }
+    if let longest = fates.longest, let first = longest.harm.first {
+      let name = wording.subject(first.subject.serviceOnly)
+      let time = wording.duration(of: [longest.harm.longestMs])
+      sentences.append(say(.longest(name: name, nodes: place(longest), time: time)))
+    }
+    return sentences.map(wording.asSentence).joined(separator: words.gap)
+  }
+
+  private func sentence(on fate: Fate, _ kind: HarmKind, in incident: Incident?, nameLimit: Int)
+    -> RichText
+  {
+    let harm = fate.harm
     guard let first = harm.first else { return RichText() }
-    let time = duration(of: harm)
-    if harm.instanceCount == 1, first.kind == .stale {
-      let name = wording.instanceName(first.subject)
-      let nodes = wording.enumeration(harm.nodes)
-      return words(WordingHarm.keptListing(name: name, nodes: nodes, time: time))
+    let services =
+      incident?.services(of: harm) ?? harm.byService.compactMap { $0.first?.subject.serviceOnly }
+    var who = subject(of: harm, kind, like: first)
+    // Two instances are named by their addresses, and more by their services.
+    var names = services
+    var more = kind == .empty ? WordingNote.andMore : WordingNote.andMoreServices
+    if harm.instanceCount == 1 {
+      names = []
+    } else if !harm.isWidespread, kind != .empty, first.subject.ip != nil {
+      names = harm.instances.map { $0[0].subject }
+      more = WordingNote.andMore
+    } else if services.count == 1 {
+      who = say(.ofService(name: wording.subject(services[0]), who: who))
+      names = []
     }
-    let who = instances(of: harm, like: first.subject)
-    let nodes = place(of: harm)
-    let text = words(
-      first.kind == .stale
-        ? WordingHarm.wereStale(nodes: nodes, time: time, who: who)
-        : .wereMissing(nodes: nodes, time: time, who: Counted(who, harm.instanceCount)))
-    guard harm.serviceCount > 1, withServices else { return text + words.stop }
-    return text + words.colon + services(of: harm) + words.stop
+    let text = say(predicate(on: fate, kind, who: who)).capitalized
+    guard !names.isEmpty else { return text }
+    // One more name is shorter than "and 1 more service".
+    let most = names.count == nameLimit + 1 ? names.count : nameLimit
+    let forms = (1...most).reversed().map { limit in
+      text + words.colon + wording.firstFew(names, limit: limit, more: more)
+    }
+    return wording.firstShort(forms + [text])
   }
 
-  /// The only instance, or "3 of 12 instances" and their services; without the 12 if the logs do not show it.
-  private func instances(of harm: Harm, like first: Facts.Subject) -> RichText {
+  /// The name of the only instance or service, or else their number.
+  private func subject(of harm: Harm, _ kind: HarmKind, like first: Facts.WrongListing) -> RichText
+  {
     let count = harm.instanceCount
-    if count == 1 { return wording.instanceName(first).capitalized }
-    let share: WordingHarm =
-      harm.population.map { .share(count: count, total: $0) } ?? .instances(count: count)
-    if harm.serviceCount != 1 {
-      return words(WordingHarm.ofServices(count: harm.serviceCount, share: share))
+    switch kind {
+    case .empty where count == 1: return wording.subject(first.subject.serviceOnly)
+    case .empty: return say(.services(count: count))
+    case _ where count == 1: return wording.instanceName(first.subject)
+    case .missing: return say(.running(count: count))
+    default:
+      if harm.hasOnly(.offlineNotReceived) { return say(.offline(count: count)) }
+      if harm.hasOnly(.oldConnection, .deadConnection) { return say(.stopped(count: count)) }
+      return say(.withdrawn(count: count))
     }
-    return words(WordingHarm.ofService(name: wording.subject(first.serviceOnly), share: share))
   }
 
-  private func services(of harm: Harm) -> RichText {
-    wording.firstFew(harm.byService.compactMap(\.first)) { wording.subject($0.subject.serviceOnly) }
-  }
-
-  /// The nodes that were wrong, without claiming that each was wrong about each instance.
-  func place(of harm: Harm) -> RichText {
-    let nodes = harm.nodes
-    let isUniform = harm.isUniform
-    if !isUniform, case let common = harm.commonNodes, !common.isEmpty {
-      return words(WordingHarm.onAtLeast(nodes: wording.enumeration(common)))
+  private func predicate(on fate: Fate, _ kind: HarmKind, who: RichText) -> WordingFate {
+    let count = fate.harm.instanceCount
+    let nodes = place(fate)
+    let time = time(fate)
+    return switch (kind, count == 1, fate.harm.isOver) {
+    case (.empty, _, true): .wereEmpty(nodes: nodes, time: time, who: who)
+    case (.empty, _, false): .areEmpty(nodes: nodes, time: time, who: Counted(who, count))
+    case (.missing, true, true): .wasMissing(nodes: nodes, time: time, who: who)
+    case (.missing, true, false): .isMissing(nodes: nodes, time: time, who: who)
+    case (.missing, false, true): .wereMissing(nodes: nodes, time: time, who: who)
+    case (.missing, false, false): .areMissing(nodes: nodes, time: time, who: who)
+    case (_, true, true): .wasStale(nodes: nodes, time: time, who: who)
+    case (_, true, false): .isStale(nodes: nodes, time: time, who: who)
+    case (_, false, true): .wereStale(nodes: nodes, time: time, who: who)
+    case (_, false, false): .areStale(nodes: nodes, time: time, who: who)
     }
-    if nodes.count > 2, nodes.count == facts.nodes.count, facts.unreadMemberCount == 0 {
-      return words(isUniform ? WordingHarm.onAllNodes : .onSomeNodes)
+  }
+
+  /// For how long, or since when; empty if that differs among the instances.
+  private func time(_ fate: Fate) -> RichText {
+    guard fate.harm.isOver else {
+      return clock.secondIfKnown(fate.since).map { say(.since(time: $0)) } ?? RichText()
     }
-    let names = wording.enumeration(nodes)
-    return words(isUniform ? WordingHarm.onNodes(nodes: names) : .onSomeOf(nodes: names))
+    guard let durations = fate.durationsMs else { return RichText() }
+    guard fate.isIntermittent else { return say(.lasting(time: wording.lasting(durations))) }
+    return say(.lasting(time: WordingSummary.onAndOff(time: wording.duration(of: durations))))
   }
 
-  /// The longest time for which one node was wrong about one instance.
-  func duration(of harm: Harm) -> RichText {
-    let all = harm.times
-    let time = wording.lasting(all.map(\.milliseconds))
-    guard harm.isOver else { return words(WordingHarm.soFar(time: time)) }
-    guard let worst = all.max(by: { $0.milliseconds < $1.milliseconds }), worst.rowCount > 1
-    else { return time }
-    return words(WordingHarm.inAll(time: time))
+  private func place(_ fate: Fate) -> RichText {
+    switch fate.place {
+    case .each(let nodes): return place(nodes, isOnEach: true)
+    case .some(let nodes): return place(nodes, isOnEach: false)
+    case .sides(let sides):
+      let parts = sides.map { say(.side(count: $0.count, nodes: place($0.nodes, isOnEach: true))) }
+      return say(.sides(parts: parts.joined(separator: words.comma)))
+    }
   }
 
-  /// The mechanism of these rows in words; nil if it is not known.
-  func explanation(of harm: Harm) -> RichText? {
-    let nodes =
-      harm.isUniform ? wording.enumeration(harm.nodes).message : WordingHarm.someNodes.message
-    let text: WordingMechanismCause? =
-      switch harm.first?.mechanism {
-      case .oldConnection: .oldConnection
-      case .offlineNotReceived where facts.scope.writers.contains(where: \.isV1):
-        .changeNotCopied(nodes: nodes)
-      case .offlineNotReceived: .offlineNotReceived(nodes: nodes)
-      case .removalNotReceived: .removalNotReceived(nodes: nodes)
-      case .registrationNotReceived: .registrationNotReceived(nodes: nodes)
-      case .cameBack: .cameBack
-      case .requestFailed: .requestFailed
-      case .droppedWhileAlive: .droppedWhileAlive
-      case .notLoaded: .notLoaded(nodes: nodes)
-      case .oldStore: .oldStore(nodes: nodes)
-      case .deadConnection: .deadConnection
-      case .copyFailed: .copyFailed
-      case .registrationFailed: .registrationFailed
-      case .unknown, nil: nil
-      }
-    return text.map { words($0) }
+  /// "on node1 and node2" if each was wrong about each instance, or else "on node1 or node2".
+  func place(_ nodes: [InputText], isOnEach: Bool) -> RichText {
+    if isOnEach, areAll(nodes) { return words(WordingHarm.onAllNodes) }
+    guard let names = names(nodes, isOnEach: isOnEach) else {
+      return words(WordingHarm.onSomeNodes)
+    }
+    return words(WordingHarm.onNodes(nodes: names))
   }
-}
 
-extension Incident {
-  /// The step against each mechanism of its wrong listings, the worst first.
-  var preventions: [Message] {
-    harm.byMechanism.compactMap { alike -> WordingAction? in
-      switch alike.first?.mechanism {
-      case .oldConnection: .waitForOldConnections
-      case .offlineNotReceived, .removalNotReceived: .confirmOffline
-      case .notLoaded: .waitForLoad
-      case .oldStore: .keepData
-      case .droppedWhileAlive where mainProblem?.kind == .clientsCut: .alertOnConnections
-      case .droppedWhileAlive where mainProblem?.kind == .down: .allAddresses
-      case .droppedWhileAlive where nodeProblems.isEmpty && harm.isWidespread: .readVerifications
-      case .requestFailed where !nodeProblems.isEmpty: .retryOffline
-      // The finding of such a request, or the node problem, has the better step.
-      case .cameBack, .requestFailed, .droppedWhileAlive, .registrationNotReceived, .deadConnection,
-        .copyFailed, .registrationFailed, .unknown, nil:
-        nil
-      }
-    }.map(\.message).distinct
+  func areAll(_ nodes: [InputText]) -> Bool {
+    nodes.count > 2 && nodes.count == facts.nodes.count && facts.unreadMemberCount == 0
   }
+
+  /// The nodes joined by "and" or by "or"; nil for too many alternatives.
+  func names(_ nodes: [InputText], isOnEach: Bool) -> RichText? {
+    guard !isOnEach, nodes.count > 1, let last = nodes.last else { return words(NameList(nodes)) }
+    guard nodes.count <= Self.maxAlternatives else { return nil }
+    return words(WordingNote.either(last: last, names: wording.list(nodes.dropLast())))
+  }
+
+  private func say(_ message: WordingFate) -> RichText { words(message) }
 }

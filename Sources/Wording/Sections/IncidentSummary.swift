@@ -1,9 +1,23 @@
-/// The title of an incident and its leading statements: who was hurt, why, whether it is over, and what to do.
+/// The title of an incident and its leading statements: the cause, who was hurt, whether it is over, and what to do.
 package struct IncidentSummary {
+  /// What the summary says of one kind of harm.
+  package struct HarmLine {
+    package let kind: HarmKind
+    package let text: RichText
+  }
+
   /// The headline of the incident, without a full stop.
   package let title: RichText
   /// In the order of rank.
   let statements: [Statement]
+  /// One sentence.
+  let cause: RichText
+  /// What users felt most comes first.
+  let harms: [HarmLine]
+  /// The story of one or two instances, and whether it is over; may be empty.
+  let story: RichText
+  /// What to do; may be empty.
+  let step: RichText
   /// The statements as a paragraph, which is complete without the title.
   package let text: RichText
   /// The paragraph without the step, for outputs that list the tasks right after it.

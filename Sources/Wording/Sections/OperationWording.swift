@@ -25,7 +25,9 @@ struct OperationWording: SectionBuilder {
       case (nil, nil): .operationUnplaced(kind: kind, what: what)
       }
     var text = words(entry)
-    if let via = operation.via { text += words.comma + words(WordingNote.via(way: via)) }
+    if let via = operation.via {
+      text += words.comma + words(WordingNote.via(way: WordingChannel(via)))
+    }
     if let weight = weight(of: operation) { text += words.colon + weight }
     return text.capitalized
   }

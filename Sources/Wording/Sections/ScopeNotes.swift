@@ -7,7 +7,7 @@ package struct ScopeNotes: SectionBuilder {
   package init(wording: Wording) { self.wording = wording }
 
   /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
-  func sentences() -> [RichText] {
+  func sentences(countsHiddenTasks: Bool = false) -> [RichText] {
     var sentences = facts.unreadNodes.map { unread in
       let says = WordingScope.unreadNode(node: unread.node, reason: wording.localized(unread.error))
       return RichText.strong(wording.asSentence(words(says)))
@@ -25,6 +25,10 @@ package struct ScopeNotes: SectionBuilder {
         RichText.code("\($0.option) \(Escaping.shell(words.text($0.value)))")
       }.joined(separator: words.listComma)
       sentences.append(words(WordingScope.filtered(options: typed)))
+    }
+    if countsHiddenTasks, facts.hiddenTaskCount > 0, let filter = sentences.popLast() {
+      let hidden = words(WordingVerdict.hiddenTasks(count: facts.hiddenTaskCount))
+      sentences.append(filter + words.gap + hidden)
     }
     if facts.isRolling, let from = facts.span.from {
       sentences.append(words(WordingScope.rolling(time: clock.second(from))))

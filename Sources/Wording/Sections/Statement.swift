@@ -4,11 +4,17 @@ import Primitives
 ///
 /// Every output chooses among them with a `StatementSelection`.
 package struct Statement {
-  /// The purpose of a statement, in order of rank; the first four make up the summary.
+  /// The most words of a sentence in a summary.
+  static let maxWords = 25
+
+  /// The purpose of a statement, in order of rank; the first five make up the summary.
   package enum Role: Comparable {
+    /// The one sentence that opens a summary.
+    case cause
     /// The affected consumers and the duration of the harm.
     case harm
-    case cause
+    /// More on the cause, in the story of one or two instances.
+    case detail
     /// Whether it is over.
     case state
     /// The one thing to do.
@@ -40,6 +46,8 @@ package struct Statement {
   var role: Role
   var text: RichText
   var topic: Topic?
+  /// Set if it belongs in the line on that kind of harm.
+  var harmKind: HarmKind?
   /// The statements of a role that have the same number form one list item.
   var item = 0
   /// The words that open the item.
@@ -50,6 +58,11 @@ package struct Statement {
   var quotesTask = false
   /// The indices of the sentences that a shortened text keeps before all others.
   var keySentences = 0..<0
+
+  init(on kind: HarmKind, _ text: RichText, topic: Topic? = nil) {
+    self.init(.harm, text, topic: topic)
+    harmKind = kind
+  }
 
   init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
     self.role = role

@@ -9,7 +9,9 @@ extension Wording {
 
   /// Links to at most `limit` cited lines, followed by the number of remaining ones.
   package func links(_ ids: [String], limit: Int = 8) -> RichText {
-    abbreviatedList(ids.map { link($0) }, limit, separator: " ")
+    var parts = ids.prefix(limit).map(link)
+    if ids.count > limit { parts.append(words(WordingNote.moreEvidence(count: ids.count - limit))) }
+    return parts.joined(separator: " ")
   }
 
   /// The text in the output language, marked as untrusted because it contains names from logs.
@@ -35,7 +37,7 @@ extension Wording {
 
   /// Joins names, each formatted as code.
   func codes(_ names: [InputText], separator: RichText? = nil) -> RichText {
-    names.map(words.code).joined(separator: separator ?? words.comma)
+    names.map(words.code).joined(separator: separator ?? words.listComma)
   }
 
   /// The subject's display name, or `?` if it is unknown.
@@ -74,11 +76,9 @@ extension Wording {
     }.joined(separator: words.comma)
   }
 
-  /// "for 5 s", or "for up to 5 s" if the times differ.
+  /// "for 5 s", or "for 5 to 12 s" if the times differ.
   func lasting(_ milliseconds: [Int64]) -> RichText {
-    let time = RoundedDuration(atLeastOneSecond: milliseconds.longest)
-    return words(
-      milliseconds.areUneven ? WordingHarm.lastingUpTo(time: time) : .lasting(time: time))
+    words(WordingHarm.lasting(time: duration(of: milliseconds)))
   }
 
   /// The distinct names in order, as in "node1, node2 and node3".
@@ -132,24 +132,33 @@ extension Wording {
     names.count > NodeProblemGroup.manyNodes ? firstFew(names) { words($0) } : list(names)
   }
 
-  /// The longest of these times, marked as such if the others differ from it.
-  func duration(of listings: [ListedTime]) -> RichText { longest(of: listings.map(\.milliseconds)) }
+  func duration(of listings: [ListedTime]) -> RichText {
+    duration(of: listings.map(\.milliseconds))
+  }
 
-  func longest(of milliseconds: [Int64]) -> RichText {
-    let text = words(RoundedDuration(milliseconds.longest, wholeSeconds: true))
-    return milliseconds.areUneven ? words(WordingImpact.upTo(duration: text)) : text
+  /// One figure if the times differ no more than nodes usually do, or else the shortest and the longest.
+  func duration(of milliseconds: [Int64]) -> RichText {
+    let shortest = RoundedDuration(atLeastOneSecond: milliseconds.min() ?? 0)
+    let longest = RoundedDuration(atLeastOneSecond: milliseconds.max() ?? 0)
+    let spreadMs = longest.milliseconds - shortest.milliseconds
+    guard spreadMs > Facts.Timeline.usualDelayMs else { return words(longest) }
+    // Among minutes, two figures that differ by seconds are only harder to read.
+    if longest.hasTwoUnits, spreadMs <= Fate.spreadMs {
+      return words(WordingHarm.about(time: longest))
+    }
+    let from = longest.hasTwoUnits ? shortest.message : (shortest.milliseconds / 1_000).message
+    return words(WordingHarm.between(longest: longest, shortest: from))
+  }
+
+  /// The first of these forms of a sentence that can be read at a glance, or else the last.
+  func firstShort(_ forms: [RichText]) -> RichText {
+    forms.first { Sentences.wordCount($0.plainText) <= Statement.maxWords }
+      ?? forms[forms.count - 1]
   }
 
   func paragraph(_ statements: [Statement]) -> RichText {
     statements.map { asSentence($0.text) }.joined(separator: words.gap)
   }
-}
-
-extension [Int64] {
-  fileprivate var longest: Int64 { self.max() ?? 0 }
-
-  /// True if these durations differ by more than nodes usually do, so that no single figure fits all.
-  fileprivate var areUneven: Bool { longest - (self.min() ?? 0) > Facts.Timeline.usualDelayMs }
 }
 
 extension Facts.Subject {

@@ -131,17 +131,28 @@ package final class Wording {
 
   /// Joins the first `limit` items and appends the number of remaining ones.
   func abbreviatedList(_ phrases: [RichText], _ limit: Int, separator: RichText) -> RichText {
-    counting(rest: phrases.count - limit, after: phrases.prefix(limit).joined(separator: separator))
+    counting(phrases.count, after: Array(phrases.prefix(limit)), separator: separator)
   }
 
   /// Names the first few items, with commas, and appends the number of remaining ones.
   func firstFew<Item>(_ items: [Item], name: (Item) -> RichText) -> RichText {
-    let shown = items.prefix(Self.maxNames).map(name).joined(separator: words.listComma)
-    return counting(rest: items.count - Self.maxNames, after: shown)
+    counting(items.count, after: items.prefix(Self.maxNames).map(name), separator: words.listComma)
   }
 
-  private func counting(rest: Int, after shown: RichText) -> RichText {
-    rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence(count: rest)))" : shown
+  /// The same for a sentence, with words for the remaining ones.
+  func firstFew(
+    _ subjects: [Facts.Subject], limit: Int = maxNames,
+    more: (_ all: Int, _ names: RichText, _ rest: Int) -> WordingNote = WordingNote.andMore
+  ) -> RichText {
+    let names = subjects.prefix(limit).map { subject($0.short) }.joined(separator: words.listComma)
+    guard subjects.count > limit else { return names }
+    return words(more(subjects.count, names, subjects.count - limit))
+  }
+
+  private func counting(_ count: Int, after shown: [RichText], separator: RichText) -> RichText {
+    let names = shown.joined(separator: separator)
+    guard count > shown.count else { return names }
+    return words(WordingNote.andRest(all: count, names: names, rest: count - shown.count))
   }
 
   /// Joins the first `limit` names and appends the number of remaining ones.

@@ -7,33 +7,29 @@ struct FollowUpSteps: IncidentPart {
 
   private static let maxPreventions = 3
 
-  /// The statements of at most one checklist item for each of the two.
+  /// A statement for each checklist item.
   var statements: [Statement] {
-    // The checklist begins with the advice of the tasks.
+    // The report lists the open tasks before its chapters.
     let given = Set(incident.tasks.compactMap { $0.asFinding(among: facts.findings).advice.first })
     func statements(_ advice: [Message]) -> [Statement] {
       advice.filter { !given.contains($0) }.map {
         Statement(.action, wording.localized($0), topic: .advice($0))
       }
     }
-    let next = timedChecks + statements(findingAdvice) + consumerCheck
-    return next.asItem(0, words(WordingAction.next))
-      + statements(prevention).asItem(1, words(WordingAction.prevent))
+    let all = investigations + statements(findingAdvice) + consumerCheck + statements(prevention)
+    return all.enumerated().flatMap { [$1].asItem($0) }
   }
 
-  /// The investigations with their time, which whoever searches the records of a network or host needs.
-  private var timedChecks: [Statement] {
-    let text = investigations.joined(separator: words.gap).plainText
-    let check = RichText(Sentences.withoutStop(text))
-    guard let last = check.plainText.last else { return [] }
-    var period = incident.nodeProblems.filter(\.isOver).faultInterval
-    if let departure = incident.departure { period = Facts.Interval(from: departure.at) }
-    // A step that ends in parentheses gets its time as a sentence.
-    guard ")）".contains(last), let from = period.from, clock.isKnown(from) else {
-      return [Statement(.action, wording.dated(check, period))]
-    }
+  /// The check with its time, which whoever searches the records of a network or host needs.
+  private func timed(_ advice: Message, _ period: Facts.Interval) -> Statement {
+    let check = RichText(Sentences.withoutStop(words.text(advice)))
+    // A step of several sentences, or one that ends in parentheses, gets its time as a sentence.
+    let takesParentheses =
+      Sentences.split(check.plainText).count == 1 && !")）".contains(check.plainText.last ?? ")")
+    guard !takesParentheses, let from = period.from, clock.isKnown(from)
+    else { return Statement(.action, wording.dated(check, period), topic: .advice(advice)) }
     let time = words(WordingAction.timeOfFault(time: clock.span(period)))
-    return [Statement(.action, check + words.stop + words.gap + time)]
+    return Statement(.action, check + words.stop + words.gap + time, topic: .advice(advice))
   }
 
   /// Only the logs of consumers show whether an empty list made calls fail.
@@ -43,19 +39,19 @@ struct FollowUpSteps: IncidentPart {
     return [Statement(.action, words(WordingAction.checkConsumers(time: time)))]
   }
 
-  /// The checks that can find the reason for the trigger, which lies outside the logs.
-  private var investigations: [RichText] {
-    if let host = incident.host { return [words(WordingAction.checkHost(host: host))] }
-    let groupWording = ProblemGroupWording(wording)
-    let ended = incident.nodeProblems.filter { $0.isOver && $0.kind != .oldMode }
-    let checks = NodeProblemGroup.of(ended).compactMap { group -> RichText? in
-      if group.first.kind == .portClosed {
-        return words(WordingAction.checkPort(nodes: groupWording.abbreviatedNames(of: group)))
-      }
-      let check = group.first.checkOfClientPort ?? groupWording.advice(group).first
-      return check.map(wording.localized)
+  /// The checks that can find the reason for the trigger, which lies outside the logs; one for all nodes of a kind.
+  private var investigations: [Statement] {
+    if let departure = incident.departure {
+      let check = WordingAction.checkHost(host: departure.host).message
+      return [timed(check, Facts.Interval(from: departure.at))]
     }
-    return Array(checks.prefix(Wording.maxNames))
+    let ended = incident.nodeProblems.filter { $0.isOver && !$0.advice.isEmpty }
+    // A lost majority stands for the outages that it consists of.
+    let hasLostMajority = ended.contains { $0.kind == .majorityLost }
+    let kinds = ended.filter { !hasLostMajority || $0.kind != .down }.grouped(by: \.kind)
+    return kinds.prefix(Wording.maxNames).compactMap { alike in
+      alike[0].advice(for: alike.flatMap(\.nodes).distinct).map { timed($0, alike.faultInterval) }
+    }
   }
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
@@ -66,7 +62,7 @@ struct FollowUpSteps: IncidentPart {
     // For a node problem, only the error that explains it can have advice to add.
     let main: Facts.Finding? = incident.mainProblem.map(incident.reason) ?? incident.mainFinding
     guard let main, incident.host == nil else { return [] }
-    if main.isAboutCalls || main.isEmptyService { return [] }
+    if main.isAboutCalls || main.isEmptyService || main.needsNoRepair { return [] }
     if main.isAboutInstance {
       guard incident.tasks.isEmpty, main.measured[.backAfterMs] == nil else { return [] }
       if incident.harm.isWidespread, !incident.preventions.isEmpty { return [] }
@@ -86,7 +82,7 @@ struct FollowUpSteps: IncidentPart {
   }
 
   /// The changes that would have avoided the harm, the most specific first.
-  private var prevention: [Message] {
+  var prevention: [Message] {
     var steps = [incident.bug?.prevention].compactMap(\.self) + incident.preventions + habits
     if let calls = incident.mainCalls {
       steps += calls.advice.dropFirst(Self.checkCount(of: calls))

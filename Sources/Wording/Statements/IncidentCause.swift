@@ -16,8 +16,6 @@ struct IncidentCause: IncidentPart {
 
   /// The number of sentences quoted from a finding; later ones are details.
   private static let maxSentences = 3
-  /// The number of mechanisms that get an item and evidence of their own.
-  private static let maxMechanisms = 3
 
   /// The list items: the trigger, the mechanisms, and what is ruled out.
   var statements: [Statement] {
@@ -37,7 +35,7 @@ struct IncidentCause: IncidentPart {
   private var brokenPart: [Statement] {
     var sentences: [Message?] = []
     if !incident.nodeProblems.isEmpty { sentences.append(incident.malfunction?.title) }
-    if !incident.hasTaskWithBug { sentences.append(incident.bug?.sentence) }
+    sentences.append(incident.bug?.sentence)
     return sentences.compactMap(\.self).map { explain(wording.asSentence(wording.localized($0))) }
   }
 
@@ -122,12 +120,12 @@ struct IncidentCause: IncidentPart {
 
   // MARK: mechanisms
 
-  /// One item for each of the main mechanisms of the wrong listings.
+  /// One item for each mechanism of the wrong listings.
   private func mechanisms() -> [Item] {
     guard !incident.harm.isEmpty else {
       return [incident.operations.first.flatMap(reappearance)].compactMap(\.self)
     }
-    let all = incident.harm.byMechanism.compactMap { harm -> Item? in
+    return incident.harm.byMechanism.compactMap { harm -> Item? in
       guard var item = mechanism(of: harm) else { return nil }
       let count = harm.instanceCount
       if harm.first?.kind == .missing {
@@ -137,12 +135,7 @@ struct IncidentCause: IncidentPart {
       }
       return item
     }
-    var items = Array(all.prefix(Self.maxMechanisms))
-    for item in all.dropFirst(Self.maxMechanisms) {
-      let text = words(item.label(item.certainty)) + words.gap + item.statements[0].text
-      items[Self.maxMechanisms - 1].statements.append(explain(text))
-    }
-    return items
+
   }
 
   private func mechanism(of harm: Harm) -> Item? {
@@ -156,9 +149,9 @@ struct IncidentCause: IncidentPart {
     case .requestFailed where incident.nodeProblems.isEmpty: return nil
     default: break
     }
-    guard let text = HarmWording(wording).explanation(of: harm) else { return nil }
+    guard let text = MechanismWording(wording).explanation(of: harm) else { return nil }
     let evidence = row.mechanism == .requestFailed ? operation?.evidence : facts.evidence(near: row)
-    return Item(statements: [explain(text)], evidence: [evidence?.first].compactMap(\.self))
+    return Item(statements: [explain(words(text))], evidence: [evidence?.first].compactMap(\.self))
   }
 
   /// Nil unless the same Raft outage explains all these rows.

@@ -7,11 +7,10 @@ struct IncidentImpact: IncidentPart {
 
   /// One list item each for what consumers saw, what was missing, and the fault itself.
   var statements: [Statement] {
-    let drops = DropWording(wording)
-    let ofConsumers = [lowerBound(), failedCalls(), staleConsumers(), failedRequests()]
+    let ofConsumers = [failedCalls(), staleConsumers(), failedRequests()]
     let ofInstances = [
-      drops.ongoing(incident.drops), emptyNamespaces(), emptyServices(), otherEmptyServices(),
-      departedInstances(), hiddenInstances(), [drops.lost(incident.drops)], unnamedHosts(),
+      lowerBound(), emptyNamespaces(), emptyServices(), otherEmptyServices(),
+      departedInstances(), hiddenInstances(), unnamedHosts(),
     ]
     var items = [ofConsumers, ofInstances, [disconnectedClients(), [outages()]]]
       .map { $0.joined().filter { !$0.isEmpty } }.filter { !$0.isEmpty }

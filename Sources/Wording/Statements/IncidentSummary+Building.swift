@@ -15,12 +15,22 @@ extension IncidentSummary {
     let draft = builder.draft()
     title = builder.title(draft)
     statements = builder.statements(draft)
-    text = builder.wording.paragraph(statements)
-    account = builder.wording.paragraph(statements.filter { $0.role < .step && !$0.quotesTask })
+    let wording = builder.wording
+    let said = statements.filter { $0.role < .step && !$0.quotesTask }
+    text = wording.paragraph(statements)
+    account = wording.paragraph(said)
+    cause = wording.paragraph(Array(said.prefix(1)))
+    let rest = said.dropFirst().grouped(by: \.harmKind)
+    harms = rest.compactMap { line in
+      line[0].harmKind.map { HarmLine(kind: $0, text: wording.paragraph(line)) }
+    }
+    story = wording.paragraph(said.dropFirst().filter { $0.harmKind == nil })
+    step = wording.paragraph(statements.filter { $0.role == .step || $0.quotesTask })
     evidence = draft.evidence.distinct
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
     var described = incident.findingsOnCalls.map(\.id)
     if incident.kind == .other, let main = incident.mainFinding { described.append(main.id) }
+    if incident.problemsLikeMain.count == 1 { described += incident.problemsLikeMain.map(\.id) }
     if incident.kind == .operation { described += incident.operations.map(\.id) }
     describedIDs = coveredIDs.intersection(described).union(
       [draft.failedOperation].compactMap(\.self))

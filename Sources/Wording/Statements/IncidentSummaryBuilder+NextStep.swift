@@ -4,22 +4,22 @@ extension IncidentSummaryBuilder {
   /// The task that comes before the step against a node problem's cause.
   var urgentTask: Diagnosis.Task? { incident.tasks.first { $0.isCertain || $0.isAboutOperation } }
 
-  /// One sentence with the first task and, after a node problem, the step against its cause.
+  /// The first task and, after a node problem, the step against its cause.
   func nextStep() -> RichText {
     var steps = mainSteps().compactMap(\.self)
     if steps.isEmpty, let step = fallbackStep() { steps = [step] }
     guard let first = steps.first else { return RichText() }
-    guard incident.tasks.isEmpty, incident.isOver else {
-      return say(steps.count > 1 ? .nextTwo(other: steps[1], step: first) : .next(step: first))
-    }
     // Calls that failed for a reason of their own would fail again after the node is fixed.
-    if incident.mainProblem != nil, let main = incident.mainCalls,
+    let isDone = incident.tasks.isEmpty && incident.isOver
+    if isDone, incident.mainProblem != nil, let main = incident.mainCalls,
       main.calls?.has(.nodeBehind) == false, let step = step(for: main)
     {
       steps.append(step)
     }
-    let all = steps.joined(separator: words.semicolon)
-    return words(WordingVerdict.againstRepeat(step: all)) + words.stop
+    let opening =
+      isDone ? words(WordingVerdict.followUp(step: first)) + words.stop : say(.next(step: first))
+    return ([opening] + steps.dropFirst().map { say(.thenNext(step: $0)) })
+      .joined(separator: words.gap)
   }
 
   /// At most two steps; nil stands for a part of the incident that has no advice.
@@ -66,15 +66,19 @@ extension IncidentSummaryBuilder {
   private func step(for problem: Facts.NodeProblem) -> RichText? {
     if let error = incident.reason(for: problem) { return step(for: error) }
     if problem.isOver, let upgrade = incident.bug?.prevention { return firstSentence(of: upgrade) }
-    if problem.isOver, problem.kind == .oldMode {
-      return firstSentence(of: WordingAction.keepData.message)
-    }
+
     if problem.isPortStillClosed { return say(.openPort) }
     if problem.isOver, let maintenance = incident.maintenance {
       guard !maintenance.isRollingRestart, incident.preventions.isEmpty else { return nil }
     }
-    if problem.isOver, let check = problem.checkOfClientPort { return firstSentence(of: check) }
-    let names = NodeProblemGroup.names(incident.nodeProblems.filter(problem.sharesTitle))
+
+    let alike = incident.nodeProblems.filter {
+      $0.kind == problem.kind && $0.sharesTitle(with: problem)
+    }
+    if problem.isOver {
+      return firstSentence(of: problem.advice(for: alike.flatMap(\.nodes).distinct))
+    }
+    let names = NodeProblemGroup.names(alike)
     if !problem.namesAll(names), let shared = problem.texts(forNodes: names.count).advice.first {
       return firstSentence(of: shared)
     }
@@ -106,8 +110,8 @@ extension IncidentSummaryBuilder {
     case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
       say(.checkNodes(nodes: NameList(finding.nodes.affected)))
     case .operationFailed where finding.matches(.operationFailed, .main): say(.checkRequest)
-    case _ where finding.isMalfunction && !finding.isOngoing:
-      firstSentence(of: finding.bug?.prevention ?? finding.advice.first)
+    case _ where finding.needsNoRepair && incident.tasks.isEmpty:
+      firstSentence(of: FollowUpSteps(incident, wording).prevention.first)
     default: firstSentence(of: finding.advice.first)
     }
   }
@@ -121,7 +125,9 @@ extension IncidentSummaryBuilder {
   private func remedy(for error: Facts.Finding) -> RichText? {
     guard let advice = error.advice.first else { return nil }
     if error.mayBeOver { return say(.checkIfOver) }
-    return words.clauses(of: advice).prefix(2).joined(separator: words.semicolon)
+    let rest = Sentences.split(words.text(advice)).dropFirst().prefix(1)
+    return (words.clauses(of: advice).prefix(1) + rest.map { RichText(Sentences.withoutStop($0)) })
+      .joined(separator: words.stop + words.gap)
   }
 }
 

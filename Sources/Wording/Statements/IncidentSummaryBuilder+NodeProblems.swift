@@ -5,7 +5,7 @@ extension IncidentSummaryBuilder {
   func nodeProblem(_ main: Facts.NodeProblem) -> Draft {
     let isMaintenance = incident.maintenance?.title != nil
     let named = isMaintenance ? incident.nodeProblems : incident.problemsLikeMain
-    let what = restartTimes ?? wording.dated(commonTitle, named.faultInterval, isOver: main.isOver)
+    let what = wording.dated(words.clause(commonTitle), named.faultInterval, isOver: main.isOver)
     let failed = failedRequests
     let failures = failureIDs(of: failed)
     let request = leftOnline
@@ -13,19 +13,18 @@ extension IncidentSummaryBuilder {
     let harm = harm(besides: failures, isRequestHarm: isRequestHarm)
     let effects = [request?.statement].compactMap(\.self) + harm.statements
 
-    var draft = cause(main, as: what, hasEffects: !effects.isEmpty)
-    // After its effects, the problem is introduced as their cause.
-    if effects.contains(where: { $0.role == .harm }) {
-      let text = draft.statements[0].text
-      let isProved = main.verdictOfSentence() == .proved && !isRequestHarm
-      draft.statements[0].text = say(isProved ? .causeIs(what: text) : .probableCauseIs(what: text))
-    }
-    // A lost majority already says that nodes were down.
+    let certainty = main.verdictOfSentence(atMost: isRequestHarm ? .likely : .proved)
+    var draft = cause(main, as: what, certainty, hasEffects: !effects.isEmpty)
+    // A lost majority already says that nodes were down, and a problem that goes on is a task.
     let other = incident.nodeProblems.first { other in
       if main.kind == .majorityLost, other.kind == .down { return false }
       return other.kind != main.kind && !named.contains { $0.id == other.id }
     }
-    if hasTotals, let other { draft.add(.cause, say(.also(what: clause(other.title, of: other)))) }
+    if hasTotals, let other, other.isOver { draft.add(.detail, also(other)) }
+    // While it lasts, the task says what it breaks.
+    if hasTotals, incident.isOver, let broken = incident.malfunction {
+      draft.add(.detail, wording.localized(broken.title), topic: .item(broken.id))
+    }
     draft.statements += effects
     let statesMissing = incident.wrongListings.contains { $0.kind == .missing && !$0.isOver }
     if effects.count < 2, !statesMissing {
@@ -38,29 +37,37 @@ extension IncidentSummaryBuilder {
   }
 
   /// The statements on the problem itself, of which the first says what happened and when.
-  private func cause(_ main: Facts.NodeProblem, as what: RichText, hasEffects: Bool) -> Draft {
+  private func cause(
+    _ main: Facts.NodeProblem, as what: RichText, _ certainty: Certainty, hasEffects: Bool
+  ) -> Draft {
     var draft = Draft(title: title(ofProblem: main), evidence: main.evidence)
-    lazy var text = statementBuilder.statement(.cause, textOf: main)
+    lazy var text = statementBuilder.statement(.detail, textOf: main)
     if let error = incident.reason(for: main) {
       let others = similarWording.similarSuffix(error, in: incident.findings)
       draft.evidence = error.evidence + main.evidence
       if error.isLoggedError {
-        draft.add(.cause, wording.because(what, words.clause(error.title) + others, error.verdict))
+        draft.add(.cause, cause(error) { $0 + others })
+        draft.add(
+          .harm, wording.dated(wording.localized(commonTitle), main.interval, isOver: false))
         if !hasEffects {
-          draft.statements += statementBuilder.sentences(.cause, of: error).prefix(1)
+          draft.statements += statementBuilder.sentences(.detail, of: error).prefix(1)
         }
       } else {
         // A misconfiguration's title is only a vaguer form of its finding.
-        draft.add(.cause, wording.dated(draft.title + others, main.interval, isOver: false))
+        draft.add(.cause, cause(error) { wording.dated($0 + others, main.interval, isOver: false) })
         draft.statements.append(text)
       }
       return draft
     }
-    let isHurt = hasEffects || incident.mainCalls != nil
-    draft.add(.cause, !isHurt && leftNoTrace(main) ? say(.noHarm(what: what)) : what)
-    // The text of a cut only restates its title, and totals need the space.
+    // The title of an unidentified problem says that the cause is not known.
+    draft.add(.cause, main.kind == .unidentified ? what : cause(what, certainty))
+    let isHurt = hasEffects || incident.mainCalls != nil || incident.drops.count > 0
+    if !isHurt, leftNoTrace(main) { draft.add(.harm, say(.noHarm)) }
+    guard !hasTotals else { return draft }
+    draft.add(.detail, restartTimes)
+    // The text of a cut only restates its title.
     let isPlainCut = [.cutOff, .link].contains(main.kind) && main.candidates.isEmpty
-    if incident.problemsLikeMain.count == 1, !hasTotals, !(isHurt && isPlainCut) {
+    if incident.problemsLikeMain.count == 1, !(isHurt && isPlainCut) {
       draft.statements.append(text)
     }
     addSlowedLink(to: &draft)
@@ -75,24 +82,23 @@ extension IncidentSummaryBuilder {
 
   /// The title of the error that explains the main problem, or else of all problems like it.
   func title(ofProblem main: Facts.NodeProblem) -> RichText {
-    incident.reason(for: main).map { wording.localized($0.title) } ?? commonTitle
+    wording.localized(incident.reason(for: main)?.title ?? commonTitle)
   }
 
   /// One title for the maintenance, or for the problems like the main one.
-  private var commonTitle: RichText {
-    if let title = incident.maintenance?.title { return wording.localized(title) }
+  private var commonTitle: Message {
+    if let title = incident.maintenance?.title { return title }
     let alike = incident.problemsLikeMain
     let names = NodeProblemGroup.names(alike)
-    let title = wording.localized(alike[0].title)
-    guard alike.count > 1 else { return title }
+    guard alike.count > 1 else { return alike[0].title }
     guard names.count > 1, !alike[0].sharedTitle.isEmpty else {
-      return say(.repeated(count: alike.count, what: title))
+      return WordingSummary.repeated(count: alike.count, what: alike[0].title).message
     }
-    var shared = words(alike[0].texts(forNodes: names.count).title)
+    var shared = alike[0].texts(forNodes: names.count).title
     if let times = alike.grouped(by: \.nodes).map(\.count).min(), times > 1 {
-      shared = say(.repeated(count: times, what: shared))
+      shared = WordingSummary.repeated(count: times, what: shared).message
     }
-    return shared + words.colon + words(NameList(names))
+    return [shared, NameList(names).message].joined(separator: Bilingual(": ", "："))
   }
 
   /// From when deploys are safe after maintenance; nil while a node is away or something is left to do.
@@ -101,31 +107,29 @@ extension IncidentSummaryBuilder {
     return time(incident.maintenance?.safeFrom).map { words(WordingMaintenance.safeFrom(time: $0)) }
   }
 
-  /// The problem with its times, as the clause after "because".
-  func becauseClause(_ problem: Facts.NodeProblem) -> RichText {
-    let cause = clause(incident.reason(for: problem)?.title ?? problem.title, of: problem)
-    guard let main = incident.mainProblem, main.kind != problem.kind else { return cause }
-    return say(.andAlso(other: clause(main.title, of: main), what: cause))
-  }
+  /// A sentence on a further problem of the incident.
+  func also(_ problem: Facts.NodeProblem) -> RichText { say(.also(what: clause(on: problem))) }
 
-  private func clause(_ title: Message, of problem: Facts.NodeProblem) -> RichText {
-    wording.dated(words.clause(title), problem.faultInterval, isOver: problem.isOver)
+  /// The problem, or the error that explains it, with its times.
+  func clause(on problem: Facts.NodeProblem) -> RichText {
+    let title = incident.reason(for: problem)?.title ?? problem.title
+    return wording.dated(words.clause(title), problem.faultInterval, isOver: problem.isOver)
   }
 
   /// Adds the sentence that distinguishes a slow link from a broken one.
   func addSlowedLink(to draft: inout Draft) {
     guard let main = incident.mainProblem, main.kind == .link else { return }
     let link = SyncDelay(wording).slowedLinks(in: incident).first
-    draft.add(.cause, link, topic: .slowedLink(of: main.id))
+    draft.add(.detail, link, topic: .slowedLink(of: main.id))
   }
 
-  /// A rolling restart with the downtime of each node; nil for other problems, and for too many to list.
+  /// The downtime of each node in a rolling restart; nil for other problems, and for too many to list.
   private var restartTimes: RichText? {
     let all = incident.nodeProblems
     guard incident.maintenance?.isRollingRestart == true, all.count < NodeProblemGroup.manyNodes
     else { return nil }
     let times = all.map { wording.dated(words(NameList($0.nodes)), $0.interval, isOver: $0.isOver) }
-    return commonTitle + words.semicolon + times.joined(separator: words.listComma)
+    return say(.downtimes(times: times.joined(separator: words.listComma)))
   }
 
   /// The worst consequence for instances that the analysis attributes to the problems.
@@ -137,8 +141,7 @@ extension IncidentSummaryBuilder {
     // A story has room for one open request, or else for the wrong listings.
     let listed = isRequestHarm ? incident.harm.of(.missing).ongoing : incident.harm
     let counted = Set(listed.emptiness.rows.map(\.subject) + incident.drops.emptyServices)
-    let dropped = dropWording.ongoing(incident.drops)
-    var texts = dropped + harmWording.totals(of: listed)
+    var statements = harmWording.statements(on: listed, in: incident)
     let empty = caused.filter(\.isEmptyService)
     let isCounted = { (finding: Facts.Finding) in counted.contains(finding.subject.serviceOnly) }
     let emptied = empty.filter { $0.severity >= .warning && !isCounted($0) }
@@ -146,8 +149,9 @@ extension IncidentSummaryBuilder {
     if !emptied.isEmpty {
       let what = sayOfServices(emptied.map(\.subject), WordingSummary.emptied)
       let time = dropWording.refillTime(of: emptied)
-      texts.append(time.map { say(.refilled(time: $0, what: what)) } ?? what)
-    } else if listed.isEmpty, dropped.isEmpty,
+      statements.append(
+        Statement(on: .empty, time.map { say(.refilled(time: $0, what: what)) } ?? what))
+    } else if listed.isEmpty, incident.drops.ongoing.isEmpty,
       let worst = caused.first(where: { firstOpenRequest == nil || !$0.matches(.wrongListing) })
     {
       let others = similarWording.similarSuffix(worst, in: caused)
@@ -157,21 +161,20 @@ extension IncidentSummaryBuilder {
       }
       let alike = caused.filter { $0.isSameKind(as: worst) }
       let what = wording.asSentence(wording.localized(worst.title) + others)
-      texts.append([what, dropWording.recovery(from: alike)].joined(separator: words.gap))
+      statements += [what, dropWording.recovery(from: alike)].map { Statement(.harm, $0) }
       covers = alike.map(\.id)
     }
-    return (texts.filter { !$0.isEmpty }.map { Statement(.harm, $0) }, covers)
+    return (statements, covers)
   }
 
   private var firstOpenRequest: Facts.UnresolvedIssue? {
     let requests = incident.unresolvedIssues.lazy.filter { $0.operation != nil }
-    guard hasTotals else { return requests.first }
-    // Totals count what a node missed, but do not say that a request must be repeated.
-    return requests.first(where: \.isCertainFailure)
+    // The lines on the harm count these instances, and the tasks name them.
+    return hasTotals ? nil : requests.first
   }
 
   /// The failed requests that `leftOnline` states.
-  var failedRequests: [Facts.UnresolvedIssue] {
+  private var failedRequests: [Facts.UnresolvedIssue] {
     guard let first = firstOpenRequest, first.reason == .failed else { return [] }
     let failed = incident.unresolvedIssues.filter { $0.reason == .failed }
     return failed.filter { $0.isCertain == first.isCertain }
@@ -194,7 +197,7 @@ extension IncidentSummaryBuilder {
       let others = sameFor(failedRequests.map(\.subject), besides: issue.subject)
       if let others { text = [text, others].joined(separator: words.gap) }
       // A failed click need not have hurt anybody.
-      return (Statement(issue.isUnnamed || hasTotals ? .state : .harm, text), issue.id)
+      return (Statement(issue.isUnnamed ? .state : .harm, text), issue.id)
     }
     let lost = incident.findings.borrowed.first { $0.matches(.offlineRecordExpired) }
     guard let lost, !hasTotals else { return nil }

@@ -50,14 +50,19 @@ extension IncidentSummaryBuilder {
     var draft = Draft(
       title: say(course.title), evidence: evidence + lag.effects.flatMap(\.evidence),
       covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
-    let missed = say(.but(other: course.miss, what: dated(request, at: operation.began)))
-    draft.add(.harm, explain(missed, on: lag.effects, by: cause))
+    draft.add(.cause, explain(lag.effects, by: cause))
+    let asked = dated(request, at: operation.began)
+    let inTwo = wording.asSentence(asked) + words.gap + say(.butThen(what: course.miss))
+    draft.add(.harm, wording.firstShort([say(.but(other: course.miss, what: asked)), inTwo]))
+    if let cause, let main = incident.mainProblem, main.kind != cause.kind {
+      draft.add(.detail, also(main))
+    }
     if cause?.kind == .portClosed, operation.isOffline, hasRaftOutage {
-      draft.add(.cause, say(.raftPort))
+      draft.add(.detail, say(.raftPort))
     } else {
       addSlowedLink(to: &draft)
     }
-    draft.add(.cause, heartbeats(after: operation))
+    draft.add(.detail, heartbeats(after: operation))
     draft.add(.state, appliedInTime(operation))
     draft.add(.state, course.end)
     let other = otherOpenInstance(than: operation) ?? otherHurtInstance(than: operation)
@@ -172,7 +177,7 @@ extension IncidentSummaryBuilder {
       !rows.contains { $0.operations.contains(operation.id) }
     }
     guard others.count == 1, others[0].allSatisfy(\.isOver) else { return nil }
-    let text = harmWording.totals(of: Harm(others[0])).joined(separator: words.gap)
+    let text = harmWording.text(on: Harm(others[0]))
     return Statement(.state, text, topic: others[0][0].finding.map { .item($0) })
   }
 
@@ -194,20 +199,15 @@ extension IncidentSummaryBuilder {
       + words(WordingAnswer.notLogged(nodes: NameList(unknown.map(\.node))))
   }
 
-  private func explain(
-    _ missed: RichText, on lagging: [Facts.NodeEffect], by problem: Facts.NodeProblem?
-  ) -> RichText {
-    if let problem {
-      return wording.because(missed, becauseClause(problem), problem.certainty(asCauseOf: lagging))
-    }
+  /// The opening sentence for a lag of these nodes.
+  private func explain(_ lagging: [Facts.NodeEffect], by problem: Facts.NodeProblem?) -> RichText? {
+    if let problem { return cause(clause(on: problem), problem.certainty(asCauseOf: lagging)) }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.borrowed.first { finding in
       guard finding.isReason else { return false }
       return nodes.contains { finding.nodes.affected.contains($0) || finding.nodes.to == $0 }
     }
-    if let reason { return wording.because(missed, words.clause(reason.title), .ofInferredCause) }
-    // A filter may have removed the reason.
-    return facts.filters.isEmpty ? say(.noCause(what: missed)) : missed
+    return reason.map { cause(words.clause($0.title), .ofInferredCause) } ?? unknownCause
   }
 
   /// Clears the usual suspect, if heartbeats followed or the instance came back, and the analysis has ruled it out.
@@ -234,15 +234,20 @@ extension IncidentSummaryBuilder {
       title: title(of: main, isStillOnline: open != nil),
       evidence: operation.evidence.prefix(1) + main.evidence,
       covers: alike.map(\.id) + ids(about: operation))
-    let parts = [dated(request, at: operation.began), operationWording.result(of: operation)]
-    draft.add(.harm, parts.joined(separator: words.semicolon))
-    if let explanation = explanation(of: main) {
-      draft.add(.harm, explanation)
+    let asked = dated(request, at: operation.began)
+    let result = operationWording.result(of: operation)
+    let inTwo = [wording.asSentence(asked), result.capitalized].joined(separator: words.gap)
+    draft.add(
+      .harm, wording.firstShort([[asked, result].joined(separator: words.semicolon), inTwo]))
+    if let reason = reason(for: main) {
+      draft.add(.cause, cause(say(reason), main.verdict))
+      draft.add(.harm, outcome(of: main))
     } else {
-      draft.statements += statementBuilder.sentences(.cause, of: main)
+      draft.add(.cause, cause(main))
+      draft.statements += statementBuilder.sentences(.detail, of: main)
     }
     if !main.matches(.offlineInherited), !main.matches(.offlineForgotten, .v1) {
-      draft.add(.cause, heartbeats(after: operation))
+      draft.add(.detail, heartbeats(after: operation))
     }
     if let open {
       if !open.nodes.isEmpty { draft.add(.state, say(.stillOnline(nodes: NameList(open.nodes)))) }
@@ -274,29 +279,31 @@ extension IncidentSummaryBuilder {
     return time(finding.interval.to)
   }
 
-  /// The result of an operation with its cause; nil if the finding's own text says it best.
-  private func explanation(of finding: Facts.Finding) -> RichText? {
-    let reason: WordingSummary
-    switch (finding.knownRule, RuleVariant(rawValue: finding.variant)) {
-    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): reason = .byHeartbeat
-    case (.offlineForgotten, .record): reason = .byLongAbsence
-    case (.offlineForgotten, .v1): reason = .byForgetting
-    case (.reregisteredAfterOffline, .main): reason = .byRegistration
-    case (.undoneByPeer, .main): reason = .byOldCopy
-    case (.undoneByPeer, .raft): reason = .byMissingState
-    case (.offlineLostInBurst, _): reason = .byParallelChange
-    case (.deleteHadNoEffect, _): reason = .byGrpcClient
-    case (.offlineInherited, .main): reason = .byKeptState
-    default: return nil
+  /// Why an operation was undone or had no effect; nil if the finding's own text says it best.
+  private func reason(for finding: Facts.Finding) -> WordingSummary? {
+    let what = name(finding.subject)
+    return switch (finding.knownRule, RuleVariant(rawValue: finding.variant)) {
+    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen):
+      .byHeartbeat(what: what)
+    case (.offlineForgotten, .record): .byLongAbsence(what: what)
+    case (.offlineForgotten, .v1): .byForgetting(what: what)
+    case (.reregisteredAfterOffline, .main): .byRegistration(what: what)
+    case (.undoneByPeer, .main): .byOldCopy
+    case (.undoneByPeer, .raft): .byMissingState(what: what)
+    case (.offlineLostInBurst, _): .byParallelChange
+    case (.deleteHadNoEffect, _): .byGrpcClient
+    case (.offlineInherited, .main): .byKeptState
+    default: nil
     }
-    let result =
-      switch (finding.knownRule, finding.measured[.backAfterMs]) {
-      case (.deleteHadNoEffect, _): say(.notRemoved)
-      case (.offlineInherited, _): dated(say(.registeredOffline), at: finding.interval.from)
-      case (_, let delayMs?): say(.backAfter(time: duration(delayMs)))
-      case (_, nil): say(.back)
-      }
-    return wording.because(result, say(reason), finding.verdict)
+  }
+
+  private func outcome(of finding: Facts.Finding) -> RichText {
+    switch (finding.knownRule, finding.measured[.backAfterMs]) {
+    case (.deleteHadNoEffect, _): say(.notRemoved)
+    case (.offlineInherited, _): dated(say(.registeredOffline), at: finding.interval.from)
+    case (_, let delayMs?): say(.backAfter(time: duration(delayMs)))
+    case (_, nil): say(.back)
+    }
   }
 }
 

@@ -17,31 +17,23 @@ extension IncidentSummaryBuilder {
     return draft
   }
 
+  /// The cause from the story of the main instance, and the totals in place of the rest of it.
   private func totalsWithoutProblem() -> Draft {
     var draft = story()
-    let main = incident.mainFinding
-    if incident.kind == .other, main?.matches(.wrongListing) == true {
+    if incident.kind == .other, incident.mainFinding?.matches(.wrongListing) == true {
       draft.title = words(WordingHarm.title)
-      draft.statements = []
-      draft.add(.cause, incident.harm.byMechanism.lazy.compactMap(harmWording.explanation).first)
-    } else if incident.kind == .other, main?.isStanding == true {
-      return draft
-    } else if incident.kind == .operation, let first = draft.statements.first {
-      draft.statements[0].text = words(WordingHarm.example(what: first.text))
-      draft.statements.removeAll { $0.role == .state }
     }
-    let totals = harmWording.totals(of: incident.harm).map { Statement(.harm, $0) }
-    draft.statements = totals + draft.statements
+    draft.statements.removeAll { $0.role != .cause }
+    if draft.statements.isEmpty {
+      draft.add(.cause, incident.mainFinding.map { cause($0) } ?? causeOfListings)
+    }
+    draft.statements += harmWording.statements(on: incident.harm, in: incident)
     return draft
   }
 
   private var endOfHarm: RichText? {
-    let open = incident.harm.ongoing.instances.map { $0[0].subject }
-    let statedCount = incident.nodeProblems.isEmpty ? 0 : failedRequests.count
-    guard open.count <= statedCount else {
-      return words(WordingHarm.stillWrong(count: open.count, names: names(open)))
-    }
-    guard !incident.unresolvedIssues.contains(where: { $0.isCertain && $0.kind == .stillShown }),
+    guard incident.harm.isOver,
+      !incident.unresolvedIssues.contains(where: { $0.isCertain && $0.kind == .stillShown }),
       let end = incident.harm.interval.to, let time = time(end)
     else { return nil }
     return withDelayAfterFault(words(WordingHarm.lastEnded(time: time)), end: end)

@@ -59,14 +59,46 @@ struct IncidentSummaryBuilder {
   /// The statements of the draft and those that any summary can have, in the order of their roles.
   func statements(_ draft: Draft) -> [Statement] {
     var draft = draft
-    if let calls = failedCalls() { draft.statements.insert(Statement(.harm, calls), at: 0) }
+    draft.statements = failedCalls() + dropWording.statements(on: incident) + draft.statements
     // A live message has no list of tasks, which would name the bug.
-    if isLive { draft.add(.cause, (incident.malfunction?.bug?.sentence).map(wording.localized)) }
-    draft.add(.state, dropWording.lost(incident.drops))
+    if isLive { draft.add(.detail, (incident.malfunction?.bug?.sentence).map(wording.localized)) }
     draft.add(.state, safeToDeploy)
     draft.add(.step, nextStep())
-    return draft.statements.filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
+    let order = incident.harmOrder
+    func rank(_ statement: Statement) -> (Statement.Role, Int) {
+      (statement.role, statement.harmKind.flatMap(order.firstIndex) ?? order.count)
+    }
+    return draft.statements.filter { !$0.text.isEmpty }.sorted(on: rank, by: <)
   }
+
+  /// The opening sentence, with a word of doubt unless the cause is proved.
+  func cause(_ clause: RichText, _ certainty: Certainty) -> RichText {
+    switch certainty {
+    case .proved: say(.causeIs(what: clause))
+    case .likely: say(.probableCauseIs(what: clause))
+    default: say(.possibleCauseIs(what: clause))
+    }
+  }
+
+  /// The opening sentence for a finding that is the cause; the title of a guess already says that it is one.
+  func cause(_ finding: Facts.Finding, completedBy complete: (RichText) -> RichText = { $0 })
+    -> RichText
+  {
+    guard finding.verdict > .possible else { return complete(wording.localized(finding.title)) }
+    return cause(complete(words.clause(finding.title)), finding.verdict)
+  }
+
+  /// The opening sentence if only the mechanism of the wrong listings is known, or not even that.
+  var causeOfListings: RichText? {
+    let texts = incident.harm.byMechanism.lazy.compactMap(MechanismWording(wording).explanation)
+    if let clause = texts.first.flatMap({ words.clauses(of: $0).first }) {
+      return cause(clause, .ofInferredCause)
+    }
+    return unknownCause
+  }
+
+  /// Nil if a filter may have removed the cause.
+  var unknownCause: RichText? { facts.filters.isEmpty ? say(.noCause) : nil }
 
   /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.
   var explainedFindings: [Facts.Finding] {
@@ -79,20 +111,25 @@ struct IncidentSummaryBuilder {
 
   // MARK: failed calls
 
-  /// The number, time and cause of the incident's failed calls, which lead any summary.
-  private func failedCalls() -> RichText? {
-    guard let main = incident.mainCalls?.calls else { return nil }
+  /// The number and time of the incident's failed calls, and the causes that the opening sentence does not give.
+  private func failedCalls() -> [Statement] {
+    guard let main = incident.mainCalls?.calls else { return [] }
     let all = incident.findingsOnCalls
     var text = failedCallCount
     if incident.occurrences > 1 { text = say(.inOutages(count: incident.occurrences, what: text)) }
     let period = Facts.Interval(around: all.map(\.interval))
-    text = wording.dated(text, period, isOver: !all.contains(where: \.isOngoing))
-    guard let (cause, clause) = mainCause(of: main) else { return text }
-    let rest = incident.failedCalls.filter { !$0.has(cause) }
-    guard !rest.isEmpty else { return say(.because(cause: clause, what: text)) }
-    let other = rest.max { $0.count < $1.count }.flatMap(mainCause)
-    guard let other else { return say(.partlyBecause(cause: clause, what: text)) }
-    return say(.twoCauses(cause: clause, other: other.clause, what: text))
+    var sentences = [wording.dated(text, period, isOver: !all.contains(where: \.isOngoing))]
+    if let (cause, clause) = mainCause(of: main) {
+      let rest = incident.failedCalls.filter { !$0.has(cause) }
+      if incident.kind != .failedCalls {
+        sentences.append(
+          say(rest.isEmpty ? .allFailedBecause(cause: clause) : .someFailedBecause(cause: clause)))
+      }
+      if let other = rest.max(by: { $0.count < $1.count }).flatMap(mainCause) {
+        sentences.append(say(.someFailedBecause(cause: other.clause)))
+      }
+    }
+    return sentences.map { Statement(on: .calls, $0) }
   }
 
   var failedCallCount: RichText {
@@ -102,15 +139,16 @@ struct IncidentSummaryBuilder {
   private func historyOfCalls(_ main: Facts.Finding) -> Draft {
     let alike = ids { $0.kind == main.kind }
     var draft = Draft(title: failedCallCount, evidence: main.evidence, covers: alike)
+    draft.add(.cause, main.calls.flatMap(mainCause).map { cause($0.clause, main.verdict) })
     if let calls = main.calls, calls.has(.noInstance),
       let emptied = incident.emptyServices.first(where: { $0.subject.service == calls.service })
     {
       let loss = sayOfServices([emptied.subject], WordingSummary.emptied)
-      draft.add(.cause, dated(loss, at: emptied.interval.from))
+      draft.statements.append(Statement(on: .empty, dated(loss, at: emptied.interval.from)))
       if !emptied.isStillEmpty { draft.covers.append(emptied.id) }
     }
-    draft.statements += statementBuilder.sentences(.cause, of: main)
-    draft.add(.cause, similarWording.otherInstances(in: incident.failedCalls, than: main))
+    draft.statements += statementBuilder.sentences(.detail, of: main)
+    draft.add(.detail, similarWording.otherInstances(in: incident.failedCalls, than: main))
     return draft
   }
 
@@ -127,7 +165,7 @@ struct IncidentSummaryBuilder {
       case .consumerDisconnected: .callsDisconnected(consumer: calls.consumer)
       case .balancerCache: .callsCached
       case .stillRegistered: .callsRegistered(consumer: calls.consumer)
-      case .noInstance: .callsNoInstance
+      case .noInstance: .callsNoInstance(service: wording.targets(of: [calls]))
       }
     return (cause, say(clause))
   }
@@ -141,7 +179,8 @@ struct IncidentSummaryBuilder {
       title: say(.hostTitle(count: services.count, host: host)),
       evidence: departure.instances[0].evidence, covers: ids { $0.isEmptyService || $0.isHostLoss })
     let what = dated(say(.hostLeft(count: services.count, host: host)), at: departure.at)
-    draft.add(.harm, say(withCauseOfDeparture(what)))
+    draft.add(.cause, causeOfDeparture(of: host))
+    draft.add(.harm, what)
     let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
     let time = returns.max().map { duration($0 - departure.at) }
     draft.add(.state, say(time.map { .hostBack(count: returns.count, time: $0) } ?? .hostNotBack))
@@ -151,12 +190,14 @@ struct IncidentSummaryBuilder {
     return draft
   }
 
-  private func withCauseOfDeparture(_ what: RichText) -> WordingSummary {
+  private func causeOfDeparture(of host: RichText) -> RichText {
     if has(.serviceEmpty, .disconnected) || has(.serviceEmpty, .closed) {
-      return .hostDisconnected(what: what)
+      return cause(say(.hostDisconnected(host: host)), .proved)
     }
-    if has(.instanceExpired) || has(.serviceEmpty, .silent) { return .hostSilent(what: what) }
-    return .hostVanished(what: what)
+    if has(.instanceExpired) || has(.serviceEmpty, .silent) {
+      return cause(say(.hostSilent(host: host)), .proved)
+    }
+    return cause(say(.hostVanished(host: host)), .ofInferredCause)
   }
 
   private func has(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
@@ -171,7 +212,7 @@ struct IncidentSummaryBuilder {
     guard var draft = emptyIssues.last.map(issue) else { return nil }
     draft.title = sayOfServices(emptyIssues.map(\.subject), WordingSummary.emptyTitle)
     draft.covers += ids(of: \.isEmptyService)
-    if has(.offlineInherited, .deploy) { draft.add(.cause, say(.stayedOffline)) }
+    if incident.hasInheritedOffline { draft.add(.cause, cause(say(.stayedOffline), .proved)) }
     return draft
   }
 
@@ -193,8 +234,8 @@ struct IncidentSummaryBuilder {
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     var draft = Draft(title: wording.localized(main.title), evidence: main.evidence)
     draft.covers = alike.map(\.id)
-    draft.add(.harm, opening(of: main, among: alike))
-    let text = statementBuilder.sentences(.cause, of: main)
+    draft.statements = opening(of: main, among: alike)
+    let text = statementBuilder.sentences(.detail, of: main)
     draft.statements += text.prefix(main.isLoggedError ? 2 : .max)
     // Without this note, the time range would read as one long outage.
     if main.isLoggedError { draft.add(.state, similarWording.pauses(in: alike)) }
@@ -204,28 +245,38 @@ struct IncidentSummaryBuilder {
     return draft
   }
 
-  /// The first sentence on a finding: its title with the time, and who logged it or what caused it.
-  private func opening(of main: Facts.Finding, among alike: [Facts.Finding]) -> RichText {
-    let what = wording.localized(main.title) + similarWording.similarSuffix(main, in: alike)
-    func timed(_ text: RichText) -> RichText {
-      wording.dated(text, Facts.Interval(around: alike.map(\.interval)), isOver: !main.isOngoing)
-    }
+  /// The first sentences on a finding: the cause, and then the harm or who logged it.
+  private func opening(of main: Facts.Finding, among alike: [Facts.Finding]) -> [Statement] {
+    let period = Facts.Interval(around: alike.map(\.interval))
+    let similar = similarWording.similarSuffix(main, in: alike)
+    // From the fullest to the shortest.
+    let completions: [(RichText) -> RichText] = [
+      { wording.dated($0 + similar, period, isOver: !main.isOngoing) },
+      { wording.dated($0, period, isOver: !main.isOngoing) }, { $0 },
+    ]
+    lazy var asCause = Statement(
+      .cause, wording.firstShort(completions.map { cause(main, completedBy: $0) }))
+    lazy var asHarm = Statement(
+      .harm, wording.firstShort(completions.map { $0(wording.localized(main.title)) }))
     if main.isLoggedError {
       let writers = alike.flatMap(\.nodes.affected).distinct
       // An excerpt shows neither who wrote the error nor how often.
-      guard facts.input.isHistory, !writers.isEmpty else { return timed(what) }
+      guard facts.input.isHistory, !writers.isEmpty else { return [asHarm] }
       let count = alike.reduce(0) { $0 + ($1.measured[.count] ?? 1) }
       let nodes = wording.abbreviatedList(writers, Wording.maxNames)
       let who = say(count > 1 ? .loggedOften(count: count, nodes: nodes) : .logged(nodes: nodes))
-      return timed(who) + words.colon + what
+      return [asCause, Statement(.harm, who)]
     }
     // The title of a limitation names no harm.
     if main.isStanding, !incident.hurtInstances.isEmpty {
-      return harmWording.totals(of: incident.harm).joined(separator: words.gap)
+      let opening = Statement(.cause, cause(main))
+      return [opening] + harmWording.statements(on: incident.harm, in: incident)
     }
-    let reason = incident.findings.borrowed.first(where: main.mayFollow)
-    guard let reason else { return timed(what) }
-    return wording.because(timed(what), words.clause(reason.title), .ofInferredCause)
+    if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
+      return [Statement(.cause, cause(words.clause(reason.title), .ofInferredCause)), asHarm]
+    }
+    guard main.matches(.wrongListing) else { return [main.namesCause ? asCause : asHarm] }
+    return [causeOfListings.map { Statement(.cause, $0) }, asHarm].compactMap(\.self)
   }
 
   private func unknownOperation() -> Draft {
@@ -264,11 +315,7 @@ struct IncidentSummaryBuilder {
     return others.isEmpty ? nil : words(WordingAnswer.alsoTrue(names: names(others)))
   }
 
-  func names(_ subjects: [Facts.Subject]) -> RichText {
-    let shown = subjects.prefix(Wording.maxNames).map(name).joined(separator: words.listComma)
-    let rest = subjects.count - Wording.maxNames
-    return rest > 0 ? say(.andMore(count: rest, names: shown)) : shown
-  }
+  func names(_ subjects: [Facts.Subject]) -> RichText { wording.firstFew(subjects) }
 
   /// Words the number and the names of the subjects' services.
   func sayOfServices(_ subjects: [Facts.Subject], _ wording: (Int, RichText) -> WordingSummary)
@@ -282,6 +329,11 @@ struct IncidentSummaryBuilder {
 extension Facts.Finding {
   /// True for harm that is never a mere symptom: failed calls, and a service that is still empty.
   var needsOwnMention: Bool { isAboutCalls || isStillEmpty }
+
+  /// False if its title says only what happened to instances or services.
+  fileprivate var namesCause: Bool {
+    isMalfunction || isIgnoredList || !isAboutInstance && !isFromAnswers
+  }
 
   /// Whether the other finding, which is in the same incident, can be the cause of this one.
   fileprivate func mayFollow(_ other: Facts.Finding) -> Bool {

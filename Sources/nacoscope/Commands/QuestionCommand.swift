@@ -17,6 +17,7 @@ enum QuestionCommand {
     }
     let answer = answer(question, Diagnosis(facts), options)
     var writer = ReportWriter(options, processEnvironment)
+    writer.hasReadNothing = facts.hasReadNothing
     let isWritten = writer.write { renderer, output in
       answer.render(as: question.format(of: output.path), renderer.options(for: output.path))
     }

@@ -47,6 +47,7 @@ enum StatusCommand {
       warnOfOldLogs(report, options, processEnvironment)
     }
     var writer = ReportWriter(options, processEnvironment)
+    writer.hasReadNothing = report.hasReadNothing
     let isWritten = writer.write { [report] renderer, output in
       let document = StatusDocument(report, verdict, renderer.options(for: output.path))
       if output.format == .json { return document.json }

@@ -72,6 +72,8 @@ struct OutputFile: Sendable {
   /// The size in bytes; nil if the file does not exist.
   var size: Int64? { OutputFile.fileStatus(of: target).map { Int64($0.st_size) } }
   /// Whether the target is a device, pipe or socket.
+  var hasContent: Bool { !isSpecial && size ?? 0 > 0 }
+
   var isSpecial: Bool { mode.map { ![S_IFREG, S_IFDIR].contains($0 & S_IFMT) } ?? false }
 
   /// The path of the temporary file that is renamed over the target.

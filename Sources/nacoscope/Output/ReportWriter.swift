@@ -9,6 +9,8 @@ struct ReportWriter {
   private var hasWritten = false
   /// The end of the last report, and the monotonic time in ms since which reports have had that end.
   private var end: (logTime: Int64?, since: Int64) = (nil, MonotonicClock.milliseconds)
+  /// Whether the result says only that nothing was read, and so must not replace an earlier one.
+  var hasReadNothing = false
   var rendering: OutputRenderer
 
   init(_ options: Options, _ processEnvironment: ProcessEnvironment) {
@@ -38,6 +40,7 @@ struct ReportWriter {
     _ diagnosis: Diagnosis, toStandardOutput: Bool = true, isKept: Bool = false
   ) -> Bool {
     let (rendering, keptAt) = (rendering, isKept ? WallClock.time : nil)
+    hasReadNothing = diagnosis.facts.hasReadNothing
     let logTime = diagnosis.facts.span.to
     if logTime != end.logTime { end = (logTime, MonotonicClock.milliseconds) }
     let now = options.follows ? WallClock.milliseconds : nil
@@ -58,6 +61,12 @@ struct ReportWriter {
     for output in options.outputs {
       guard let file = output.file(forces: options.forces) else {
         if toStandardOutput { render(output, processEnvironment.out) }
+        continue
+      }
+      // Old metrics of a running `follow` would pass for an all-clear.
+      let isMonitored = options.follows && output.format == .metrics
+      if hasReadNothing, file.hasContent, !isMonitored {
+        if !isKept { processEnvironment.printMessage(RunWords.leftUnchanged(file: file.path)) }
         continue
       }
       do throws(OutputError) {

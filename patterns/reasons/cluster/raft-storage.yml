@@ -556,7 +556,7 @@ patterns:
     trouble:
       severity: critical
       lasting: true
-      follows: [reasons-core-storage.data-gone]
+      follows: [reasons-core-storage.data-gone, reasons.out-of-memory]
       title: {en: '{node} cannot write its raft log', zh: '{node} 无法写入 Raft 日志'}
       cause: {en: 'The disk failed or is full, a network drive (NFS, OSS) lost a file, or several nodes write to one directory.', zh: '磁盘故障或已满、网络存储（NFS、OSS）丢失文件，或多个节点写入同一目录。'}
       remedy: {en: 'Give each node a data/ directory of its own, on a local disk or block storage. Then restart {node}.', zh: '为每个节点配置独立的 data/ 目录，放在本地磁盘或块存储上，然后重启 {node}。'}

@@ -107,6 +107,7 @@ extension Facts.Finding {
     case .to: firstKnown(nodes.to)
     case .others: restsOnAnswers ? .names(details.others) : nil
     case .member: .name(nodes.to ?? details.key)
+    case .ended: .number(healed == true ? 1 : 0)
     case .peer: peer(at: details.detail)
     case .detail: .name(details.detail.isEmpty ? "–" : details.detail)
     case .key where details.error != nil: nil

@@ -88,6 +88,12 @@ extension Facts.Finding {
     }
   }
 
+  /// True if its advice is to correct a state that has since ended.
+  package var needsNoRepair: Bool {
+    guard !isOngoing else { return false }
+    return isMalfunction || matches(.wrongListing) || isAboutOperation && !isStaleListing
+  }
+
   /// True if the finding comes from the answers of the members, not from logs.
   package var isFromAnswers: Bool { matches(.listsDiffer) }
 

@@ -47,3 +47,14 @@ package enum InputKind: Sendable, Equatable {
   package var isHistory: Bool { if case .history = self { true } else { false } }
   package var hasRecords: Bool { if case .excerpt = self { true } else { isHistory } }
 }
+
+extension Facts {
+  /// True if there is no record, answer or response, nor the status of a pod.
+  package var hasReadNothing: Bool {
+    switch input {
+    case .nothing: nodeProblems.isEmpty && findings.isEmpty
+    case .answers: nodes.isEmpty
+    case .responses, .excerpt, .history: false
+    }
+  }
+}

@@ -146,7 +146,7 @@ extension SourceTreeBuilder {
 
   /// Returns the node name derived from a directory or archive path.
   ///
-  /// A directory called `logs` is named after its parent. An archive's parent is only where it was saved.
+  /// A directory called `logs` or `access` is named after its parent. An archive's parent is only where it was saved.
   func nodeName(_ directory: Path) -> String {
     if directory == Path(SpooledInput.displayName) { return DiscoveredNode.nameless }
     let own = directoryName(directory)
@@ -154,7 +154,7 @@ extension SourceTreeBuilder {
       let name = PackedFormat.stem(of: own)
       return NodeDirectories.isForLogs(name) ? DiscoveredNode.nameless : name
     }
-    guard NodeDirectories.isForLogs(own) else { return own }
+    guard NodeDirectories.isForLogs(own) || own == "access" else { return own }
     let isDots = own != directory.lastComponent.text
     var above = (isDots ? SystemCalls.resolved(directory) ?? directory : directory).parent
     // Tomcat writes its access log to `bin/logs` if the server was started in `bin`.

@@ -40,7 +40,9 @@ extension ShortAnswerBuilder {
       var entry = Entry(
         at: first.interval.start,
         time: wording.period(group.all.faultInterval, isOver: first.isOver),
-        statements: task(wording.asSentence(describe(group)), advice: advice) + effects,
+        statements: task(
+          wording.asSentence(describe(group)), of: group.all.count == 1 ? first.id : nil,
+          advice: advice) + effects,
         commands: group.all.compactMap(\.command).map(words.text),
         isPodFault: first.pod != nil && first.minSeverity >= .warning,
         failedOperations: caused.compactMap(failedOperation), evidence: first.evidence)

@@ -23,7 +23,7 @@ extension ShortAnswerBuilder {
       }
       let missing = incident.harm.of(.missing)
       if !missing.instances.allSatisfy(isDescribed) {
-        entries.append(entry(HarmWording(wording).sentence(on: missing), missing.rows))
+        entries.append(entry(HarmWording(wording).text(onMissing: missing), missing.rows))
       }
     }
     for index in entries.indices {
@@ -48,7 +48,7 @@ extension ShortAnswerBuilder {
       $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
     }
     let kept = stale.isEmpty ? nil : entry(ofStale: stale).gist
-    return paragraph(kept, HarmWording(wording).sentence(on: Harm(missing)))
+    return paragraph(kept, HarmWording(wording).text(onMissing: Harm(missing)))
   }
 
   /// A request that failed or was undone has the entry of its finding instead.

@@ -15,10 +15,14 @@ extension Facts.NodeProblem {
   /// A shell command that repairs the problem.
   var command: InputText? { wording?.details.resetPeers?.command }
 
-  /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
-  var checkOfClientPort: Message? {
-    guard kind == .clientsCut, !isFromAnswers else { return nil }
-    return WordingAction.checkClientPort(port: wording?.details.problem.port ?? 0).message
+  /// The title in the present tense.
+  var titleAtStart: Message { wording?.filledTemplates.ongoingTitle ?? title }
+
+  /// The first advice for this problem and others of its kind, which affected these nodes.
+  func advice(for names: [InputText]) -> Message? {
+    guard var wording else { return advice.first }
+    wording.names = names
+    return wording.texts.advice.first
   }
 
   /// True if these are only its own node or the two ends of its link, so that its own texts fit.

@@ -3,12 +3,14 @@ import Primitives
 /// Words a node problem, whether logs or the answers of the members show it.
 struct NodeProblemWording {
   let details: Facts.NodeProblem.Details
+  /// Replaces the nodes of the problem, in a text for several problems of its kind.
+  var names: [InputText]?
 
   private var problem: NodeProblem { details.problem }
   private var isFromAnswers: Bool { details.isFromAnswers }
   /// True if the evidence leaves several causes open.
   private var isAmbiguous: Bool { !problem.candidates.isEmpty }
-  private var nodes: NameList { NameList(details.nodes) }
+  private var nodes: NameList { NameList(names ?? details.nodes) }
   private var peers: NameList { NameList(problem.peers.map { InputText($0) }) }
 
   private var otherNames: any MessageArgument {
@@ -41,6 +43,7 @@ struct NodeProblemWording {
   private var ownTexts: ProblemTexts {
     var texts = filledTemplates
     if !problem.isOver, let ongoing = texts.ongoingTitle { texts.title = ongoing }
+    if problem.isOver, let followUp = texts.followUp { texts.advice = [followUp] }
     // One line shows no duration, so a text that states one is replaced.
     if details.isMomentary, texts.text.hasPlaceholder("time") {
       texts.text = WordingNote.onlyAMoment.message
@@ -56,7 +59,7 @@ struct NodeProblemWording {
     return texts
   }
 
-  private var filledTemplates: ProblemTexts {
+  var filledTemplates: ProblemTexts {
     templates.texts(
       count: problem.count, detail: problem.decidingLog.map { InputText($0) } ?? details.detail,
       groups: NameList(problem.groups.map { InputText($0) }),

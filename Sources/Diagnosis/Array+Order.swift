@@ -1,6 +1,6 @@
 extension Array {
   /// The urgent elements followed by the others, each in their present order.
-  func prioritizing(_ isUrgent: (Element) -> Bool) -> [Element] {
+  package func prioritizing(_ isUrgent: (Element) -> Bool) -> [Element] {
     filter(isUrgent) + filter { !isUrgent($0) }
   }
 }

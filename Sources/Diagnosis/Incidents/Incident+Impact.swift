@@ -1,0 +1,80 @@
+import Detectors
+import Primitives
+
+/// A way in which an incident hurts.
+package enum HarmKind: CaseIterable, Sendable {
+  case calls, empty, stale, missing, dropped
+}
+
+/// The wrong listings of one kind, and usually of one service.
+package struct Impact {
+  package let kind: HarmKind
+  package let harm: Harm
+
+  /// An empty list counts without subscribers too, because consumers that poll leave no push in the logs.
+  var gravity: Gravity {
+    Gravity(
+      goesOn: !harm.isOver, feltMs: kind == .empty ? harm.longestMs : harm.subscribedMs,
+      longestMs: harm.longestMs)
+  }
+}
+
+/// A sort key that is greatest for what goes on, and then for what consumers felt longest.
+struct Gravity: Comparable {
+  var goesOn = false
+  var feltMs: Int64 = 0
+  var longestMs: Int64 = 0
+
+  static func < (less: Self, more: Self) -> Bool {
+    guard less.goesOn == more.goesOn else { return more.goesOn }
+    return (less.feltMs, less.longestMs) < (more.feltMs, more.longestMs)
+  }
+}
+
+extension Harm {
+  /// The parts for empty lists, stale instances and missing instances, as far as there are any.
+  package var impacts: [Impact] {
+    [
+      Impact(kind: .empty, harm: emptiness), Impact(kind: .stale, harm: of(.stale)),
+      Impact(kind: .missing, harm: of(.missing)),
+    ].filter { !$0.harm.isEmpty }
+  }
+}
+
+extension Incident {
+  /// The order in which users felt the harm: failed calls, what goes on, and then by the time for which they had a wrong list.
+  package var harmOrder: [HarmKind] {
+    var gravities = Dictionary(firstOf: harm.impacts.map { ($0.kind, $0.gravity) })
+    if !drops.ongoing.isEmpty { gravities[.dropped] = Gravity(goesOn: true) }
+    if !drops.emptyServices.isEmpty || !harm.emptiness.isOver {
+      gravities[.empty] = Gravity(goesOn: true, feltMs: .max)
+    }
+    return HarmKind.allCases.sorted(on: { gravities[$0] ?? Gravity() }, by: >)
+      .prioritizing { $0 == .calls }
+  }
+
+  /// The harm to each service by kind; services to which calls failed come first.
+  package var impactsByService: [Impact] {
+    harm.byService.flatMap(\.impacts).sorted(on: \.gravity, by: >)
+      .prioritizing { wasCalled($0.harm) }
+  }
+
+  /// The services of these wrong listings, in the same order.
+  package func services(of part: Harm) -> [Facts.Subject] {
+    part.byService.prioritizing(wasCalled).compactMap { $0.first?.subject.serviceOnly }
+  }
+
+  private func wasCalled(_ service: Harm) -> Bool {
+    guard let name = service.first?.subject.service else { return false }
+    return findings.borrowed.contains { $0.calls?.service == name }
+  }
+
+  /// The time of the incident in every output: that of its fault, its wrong listings and its failed calls.
+  ///
+  /// `interval` also covers the requests that it spoiled and the errors that outlast it.
+  package var period: Facts.Interval {
+    guard isOver, !nodeProblems.isEmpty else { return Facts.Interval(from: start, to: interval.to) }
+    let parts = nodeProblems.map(\.interval) + callFindings.map(\.interval) + [harm.interval]
+    return Facts.Interval(from: start, to: Facts.Interval(around: parts).to)
+  }
+}
