@@ -8,7 +8,8 @@ cutOff:
   ongoing: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
   text: {en: '{nodes} kept running, but for {time} it and the other nodes could not reach each other.', zh: '{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。'}
   advice:
-    - {en: 'Find out why the network of {nodes} failed.', zh: '请查明 {nodes} 网络中断的原因。'}
+    - {en: 'Restore the network between {nodes} and the other nodes.', zh: '请恢复 {nodes} 与其他节点之间的网络。'}
+  afterwards: {en: 'Find out why the network of {nodes} failed.', zh: '请查明 {nodes} 网络中断的原因。'}
   many: {en: '{count} nodes were cut off from the others', zh: '{count} 个节点与其他节点的网络中断'}
   manyAdvice: {en: 'Find out why their network failed.', zh: '请查明这些节点网络中断的原因。'}
 inboundBlocked:

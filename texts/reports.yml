@@ -10,7 +10,7 @@ WordingHeading:
   summary: {en: 'Summary', zh: '摘要'}
   impact: {en: 'Impact', zh: '影响'}
   cause: {en: 'Cause', zh: '原因'}
-  actions: {en: 'Actions', zh: '待办事项'}
+  actions: {en: 'Actions', zh: '后续措施'}
   appendix: {en: 'Appendix', zh: '附录'}
   findings: {en: 'Findings in detail', zh: '问题明细'}
   input: {en: 'Logs and clocks', zh: '日志与时钟'}
@@ -1219,6 +1219,7 @@ WordingRootCause:
   clientsReturned:
     en: 'The same addresses registered again, so their providers had probably kept running. The logs do not show what blocked them.'
     zh: '同一批地址随后重新注册，可见提供者很可能一直在运行。仅凭日志无法确定连接受阻的原因。'
+  worsened: {en: 'What made it worse ({certainty}):', zh: '加重因素（{certainty}）：'}
 
 # What the status of a pod shows: titles, details, advice and rows of the timeline.
 WordingPod:
@@ -1443,6 +1444,7 @@ WordingMilestone:
   troubleEnds: {en: '{nodes} {nodes|shows|show} no more signs of trouble', zh: '{nodes} 不再有异常迹象'}
   instancesBack: {en: 'the instances are registered again', zh: '实例重新注册'}
   event: {en: '{what}', zh: '{what}'}
+  logsEndUnknown: {en: 'the logs end, and do not show whether it is over', zh: '日志结束，看不出故障是否已结束'}
 
 # The Actions part of an incident.
 WordingAction:
@@ -1722,12 +1724,14 @@ WordingFate:
   areEmpty: {en: '{who} {who|has|have} no healthy instance {nodes}{time}', zh: '{who}目前{nodes}无可用实例{time}'}
   lasting: {en: ' {time}', zh: '，{time}'}
   since: {en: ' (since {time})', zh: '（自 {time} 起）'}
-  others: {en: 'So did {count} more {nodes}{time}', zh: '另有 {count} 个{nodes}也是如此{time}'}
-  othersMissing: {en: 'So {count|was|were} {count} more {nodes}{time}', zh: '另有 {count} 个{nodes}也是如此{time}'}
-  earlier: {en: '{count} more {count|is|are} right again', zh: '另有 {count} 个已恢复'}
+  others: {en: 'So did {more} {nodes}{time}', zh: '另有 {more}{nodes}也是如此{time}'}
+  othersMissing: {en: 'So {more|was|were} {more} {nodes}{time}', zh: '另有 {more}{nodes}也是如此{time}'}
+  earlier: {en: '{more} {more|was|were} affected earlier', zh: '另有 {more}此前受影响，现已恢复'}
   longest: {en: 'Longest: {time} ({name} {nodes})', zh: '最长 {time}（{name}，{nodes}）'}
   side: {en: '{count} {nodes}', zh: '{count} 个{nodes}'}
   sides: {en: '({parts})', zh: '（{parts}）'}
+  moreInstances: {en: '{count} more {count|instance|instances}', zh: '{count} 个实例'}
+  moreServices: {en: '{count} more {count|service|services}', zh: '{count} 个服务'}
 
 # The labels of the lines on the harm.
 HarmKind:
@@ -1826,6 +1830,7 @@ WordingImpactTable:
   empty: {en: 'no healthy instance', zh: '无可用实例'}
   soFar: {en: '{time} so far', zh: '{time}（尚未结束）'}
   all: {en: 'all', zh: '全部'}
+  onNode: {en: '{node} ({count})', zh: '{node}（{count}）'}
 
 WordingBug:
   known: {en: 'The cause is a bug of Nacos {version} ({issue}).', zh: '原因是 Nacos {version} 的缺陷（{issue}）。'}

@@ -12,7 +12,7 @@ extension WordingHeading: MessageArgument {
     case .`summary`: return Message(generated: Bilingual("Summary", "摘要"))
     case .`impact`: return Message(generated: Bilingual("Impact", "影响"))
     case .`cause`: return Message(generated: Bilingual("Cause", "原因"))
-    case .`actions`: return Message(generated: Bilingual("Actions", "待办事项"))
+    case .`actions`: return Message(generated: Bilingual("Actions", "后续措施"))
     case .`appendix`: return Message(generated: Bilingual("Appendix", "附录"))
     case .`findings`: return Message(generated: Bilingual("Findings in detail", "问题明细"))
     case .`input`: return Message(generated: Bilingual("Logs and clocks", "日志与时钟"))
@@ -1117,6 +1117,7 @@ package struct WordingRootCause: MessageArgument, Hashable {
   package static func `wereMissing`(certainty: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Why {count} {count|instance was|instances were} missing ({certainty}):", "{count} 个实例缺失的原因（{certainty}）："), ["certainty": certainty.message, "count": count.message])) }
   package static func `removal`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The removal of {nodes} from the cluster", "{nodes} 退出集群"), ["nodes": nodes.message])) }
   package static var `clientsReturned`: Self { Self(message: Message(generated: Bilingual("The same addresses registered again, so their providers had probably kept running. The logs do not show what blocked them.", "同一批地址随后重新注册，可见提供者很可能一直在运行。仅凭日志无法确定连接受阻的原因。"))) }
+  package static func `worsened`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("What made it worse ({certainty}):", "加重因素（{certainty}）："), ["certainty": certainty.message])) }
 }
 
 package struct WordingPod: MessageArgument, Hashable {
@@ -1257,6 +1258,7 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `troubleEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|shows|show} no more signs of trouble", "{nodes} 不再有异常迹象"), ["nodes": nodes.message])) }
   package static var `instancesBack`: Self { Self(message: Message(generated: Bilingual("the instances are registered again", "实例重新注册"))) }
   package static func `event`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}", "{what}"), ["what": what.message])) }
+  package static var `logsEndUnknown`: Self { Self(message: Message(generated: Bilingual("the logs end, and do not show whether it is over", "日志结束，看不出故障是否已结束"))) }
 }
 
 package struct WordingAction: MessageArgument, Hashable {
@@ -1552,12 +1554,14 @@ package struct WordingFate: MessageArgument, Hashable {
   package static func `areEmpty`(nodes: any MessageArgument, time: any MessageArgument, who: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {who|has|have} no healthy instance {nodes}{time}", "{who}目前{nodes}无可用实例{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
   package static func `lasting`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" {time}", "，{time}"), ["time": time.message])) }
   package static func `since`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" (since {time})", "（自 {time} 起）"), ["time": time.message])) }
-  package static func `others`(count: any CountedArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("So did {count} more {nodes}{time}", "另有 {count} 个{nodes}也是如此{time}"), ["count": count.message, "nodes": nodes.message, "time": time.message])) }
-  package static func `othersMissing`(count: any CountedArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("So {count|was|were} {count} more {nodes}{time}", "另有 {count} 个{nodes}也是如此{time}"), ["count": count.message, "nodes": nodes.message, "time": time.message])) }
-  package static func `earlier`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|is|are} right again", "另有 {count} 个已恢复"), ["count": count.message])) }
+  package static func `others`(more: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("So did {more} {nodes}{time}", "另有 {more}{nodes}也是如此{time}"), ["more": more.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `othersMissing`(more: any CountedArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("So {more|was|were} {more} {nodes}{time}", "另有 {more}{nodes}也是如此{time}"), ["more": more.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `earlier`(more: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{more} {more|was|were} affected earlier", "另有 {more}此前受影响，现已恢复"), ["more": more.message])) }
   package static func `longest`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Longest: {time} ({name} {nodes})", "最长 {time}（{name}，{nodes}）"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `side`(count: any CountedArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {nodes}", "{count} 个{nodes}"), ["count": count.message, "nodes": nodes.message])) }
   package static func `sides`(parts: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("({parts})", "（{parts}）"), ["parts": parts.message])) }
+  package static func `moreInstances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|instance|instances}", "{count} 个实例"), ["count": count.message])) }
+  package static func `moreServices`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|service|services}", "{count} 个服务"), ["count": count.message])) }
 }
 
 extension HarmKind: MessageArgument {
@@ -1666,6 +1670,7 @@ package struct WordingImpactTable: MessageArgument, Hashable {
   package static var `empty`: Self { Self(message: Message(generated: Bilingual("no healthy instance", "无可用实例"))) }
   package static func `soFar`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} so far", "{time}（尚未结束）"), ["time": time.message])) }
   package static var `all`: Self { Self(message: Message(generated: Bilingual("all", "全部"))) }
+  package static func `onNode`(count: any CountedArgument, node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} ({count})", "{node}（{count}）"), ["count": count.message, "node": node.message])) }
 }
 
 package struct WordingBug: MessageArgument, Hashable {

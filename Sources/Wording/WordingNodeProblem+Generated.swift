@@ -11,8 +11,9 @@ extension WordingNodeProblem {
     case .`cutOff`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("{nodes} kept running, but for {time} it and the other nodes could not reach each other.", "{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]))
+advice: [Message(generated: Bilingual("Restore the network between {nodes} and the other nodes.", "请恢复 {nodes} 与其他节点之间的网络。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。"), ["nodes": nodes.message]))
     case .`inboundBlocked`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。"), ["nodes": nodes.message]),

@@ -56,7 +56,7 @@ owner-unreachable:
         en: 'Instances of these services {ended|could not|cannot} register or go offline, among them {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.'
         zh: '这些服务的实例无法注册或下线，其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。'
       advice:
-        - {en: 'Start {member} again, or remove it from conf/cluster.conf on the other nodes.', zh: '请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
+        - {en: 'Restart {member}, or remove it from conf/cluster.conf on the other nodes.', zh: '请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
     # Other forwards succeed.
     slow:
       title:

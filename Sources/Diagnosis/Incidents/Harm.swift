@@ -124,7 +124,9 @@ package final class Harm {
   /// A part for each instance, the longest first.
   var byInstance: [Harm] { entriesByInstance.map(part) }
   /// A part for each node, in the order of `nodes`.
-  var byNode: [Harm] { entries.grouped { $0.node }.sorted { $0[0].node < $1[0].node }.map(part) }
+  package var byNode: [Harm] {
+    entries.grouped { $0.node }.sorted { $0[0].node < $1[0].node }.map(part)
+  }
 
   package var ongoing: Harm { part(entries.filter { !$0.isOver }) }
 

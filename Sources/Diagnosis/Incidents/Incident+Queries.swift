@@ -81,6 +81,14 @@ extension Incident {
     findings.borrowed.contains { $0.matches(.offlineInherited, .deploy) }
   }
 
+  /// True if the node had another problem from the moment that this one ended, and so did not recover.
+  package func isFollowedByAnother(_ problem: Facts.NodeProblem) -> Bool {
+    nodeProblems.borrowed.contains { next in
+      guard next.nodes == problem.nodes, problem.kind != .down else { return false }
+      return next.end > problem.end && abs(next.start - problem.end) <= Tolerance.usualSync
+    }
+  }
+
   /// Whether a node fell behind, and no node problem explains that.
   package var isLag: Bool {
     guard nodeProblems.isEmpty else { return false }

@@ -129,7 +129,7 @@ package struct ShortAnswerText {
       writer.wrapped(line.text, prefix: "  " + TextColumns.padded(label, column))
     }
     return wrapped([lead.cause]) + harms + wrapped(answer.subjectLines)
-      + wrapped([lead.story].filter { !$0.isEmpty })
+      + wrapped([lead.story, lead.step].filter { !$0.isEmpty })
   }
 
   /// The summary, the entries and the closing sentences.

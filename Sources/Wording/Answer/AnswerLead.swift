@@ -6,8 +6,9 @@ package struct AnswerLead {
   /// One sentence, after the number of the incident if there are several.
   package let cause: RichText
   package var harms: [IncidentSummary.HarmLine] { summary.harms }
-  /// It ends with the step only if the incident is over; otherwise the tasks that follow are that step.
-  package let story: RichText
+  package var story: RichText { summary.story }
+  /// Empty unless the incident is over; otherwise the tasks that follow are that step.
+  package var step: RichText { incident.isOver ? summary.step : RichText() }
   /// The topics that the rest of the answer must not repeat.
   var selection: StatementSelection { summary.selection(withStep: incident.isOver) }
 
@@ -22,8 +23,7 @@ package struct AnswerLead {
     } else {
       cause = summary.cause
     }
-    let step = incident.isOver ? summary.step : RichText()
-    story = [summary.story, step].joined(separator: wording.words.gap)
+
   }
 
   private static func needsSummary(_ incident: Incident, in facts: Facts) -> Bool {

@@ -52,11 +52,13 @@ struct ImpactTable: IncidentPart {
     return say(.share(count: harm.instanceCount, total: total))
   }
 
+  /// The nodes, each with its number of instances unless all were wrong about the same ones.
   private func nodes(of harm: Harm) -> RichText {
-    let harmWording = HarmWording(wording)
-    if harm.isUniform, harmWording.areAll(harm.nodes) { return say(.all) }
-    return harmWording.names(harm.nodes, isOnEach: harm.isUniform)
-      ?? words(WordingMechanismCause.someNodes)
+    if harm.isUniform {
+      return HarmWording(wording).areAll(harm.nodes) ? say(.all) : words(NameList(harm.nodes))
+    }
+    let parts = harm.byNode.map { say(.onNode(count: $0.instanceCount, node: $0.nodes[0])) }
+    return wording.abbreviatedList(parts, NodeProblemGroup.manyNodes, separator: words.listComma)
   }
 
   private func subscribers(of harm: Harm) -> RichText {

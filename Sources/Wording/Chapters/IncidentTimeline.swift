@@ -98,7 +98,8 @@ struct IncidentTimeline: IncidentPart {
     rows += milestone(at: problem.separateRepairTime, .essential, .portOpens)
     let removal = WordingMilestone.removedFromMembers(nodes: wording.enumeration(problem.nodes))
     rows += milestone(at: problem.removedAt, .essential, series: "removal", removal)
-    guard problem.isOver, let to = problem.interval.to else { return rows }
+    guard problem.isOver, !incident.isFollowedByAnother(problem), let to = problem.interval.to
+    else { return rows }
     return rows + milestone(at: to, .essential, series: "recovery \(kind)", isRecovery: true, end)
   }
 
@@ -302,6 +303,7 @@ struct IncidentTimeline: IncidentPart {
       let first = all.map(\.at).min(), let last = all.map(\.at).max(), let end = facts.span.to,
       end - first >= CivilCalendar.second
     else { return [] }
-    return milestone(at: max(end, last), .essential, .logsEnd)
+    let isOpen = incident.tasks.contains(where: \.isCertain)
+    return milestone(at: max(end, last), .essential, isOpen ? .logsEnd : .logsEndUnknown)
   }
 }

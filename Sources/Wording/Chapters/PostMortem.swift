@@ -12,8 +12,6 @@ package struct PostMortem {
   private static let maxRoutineEvents = 5
   /// Keeps the line after the title within the bytes by which `ToolOutputKind` recognises a report.
   private static let maxTitleLength = 300
-  /// The number of commands that a report without `--appendix` shows.
-  private static let maxCommands = 12
 
   private let wording: Wording
   package let answer: ShortAnswer
@@ -112,28 +110,8 @@ package struct PostMortem {
     return table + [.paragraph(words(note))]
   }
 
-  /// All that is left to do or to check, with the commands.
   private var openTasks: [DocumentBlock] {
-    let builder = ShortAnswerBuilder(wording)
-    var items: [RichText] = []
-    var commands: [String] = []
-    for alike in wording.tasks.grouped(by: \.isCertain).flatMap({ $0.grouped(by: \.checklistGroup) }
-    ) {
-      let label = words(alike[0].isCertain ? WordingScreen.toDo : .toCheck)
-      for entry in builder.entries(alike) {
-        var item = entry.listItem(wording, label: label)
-        if wording.options.hasAppendix || commands.count + entry.commands.count <= Self.maxCommands
-        {
-          commands += entry.commands
-        } else {
-          item += words.gap + words(WordingAction.commandsDeferred(count: entry.commands.count))
-        }
-        items.append(item)
-      }
-    }
-    guard !items.isEmpty else { return [] }
-    let block = commands.isEmpty ? [] : [DocumentBlock.command(commands.joined(separator: "\n"))]
-    return wording.section(.open, [.checklist(items)] + block)
+    wording.section(.open, TaskChecklist(wording).blocks(of: wording.tasks))
   }
 
   // MARK: incidents

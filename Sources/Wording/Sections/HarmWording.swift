@@ -24,10 +24,12 @@ struct HarmWording: SectionBuilder {
     var sentences = [sentence(on: fates.main, impact.kind, in: incident, nameLimit: nameLimit)]
     if let others = fates.others {
       let count = others.harm.instanceCount
+      let noun = impact.kind == .empty ? WordingFate.moreServices : WordingFate.moreInstances
+      let more = Counted(noun(count), count)
       let likewise = impact.kind == .missing ? WordingFate.othersMissing : WordingFate.others
       sentences.append(
         say(
-          impact.harm.isOver ? likewise(count, place(others), time(others)) : .earlier(count: count)
+          impact.harm.isOver ? likewise(more, place(others), time(others)) : .earlier(more: more)
         ))
     }
     if let longest = fates.longest, let first = longest.harm.first {

@@ -46,7 +46,8 @@ extension Incident {
     harm.byMechanism.compactMap { alike -> WordingAction? in
       switch alike.first?.mechanism {
       case .oldConnection: .waitForOldConnections
-      case .offlineNotReceived, .removalNotReceived: .confirmOffline
+      case .offlineNotReceived: .confirmOffline
+      case .removalNotReceived where nodeProblems.isEmpty: .confirmOffline
       case .notLoaded: .waitForLoad
       case .oldStore where mainProblem?.kind != .oldMode: .keepData
       case .droppedWhileAlive where mainProblem?.kind == .clientsCut: .alertOnConnections
@@ -55,7 +56,7 @@ extension Incident {
       case .requestFailed where !nodeProblems.isEmpty: .retryOffline
       // The finding of such a request, or the node problem, has the better step.
       case .cameBack, .requestFailed, .droppedWhileAlive, .registrationNotReceived, .deadConnection,
-        .copyFailed, .registrationFailed, .oldStore, .unknown, nil:
+        .copyFailed, .registrationFailed, .removalNotReceived, .oldStore, .unknown, nil:
         nil
       }
     }.map(\.message).distinct

@@ -20,9 +20,9 @@ struct IncidentCause: IncidentPart {
   /// The list items: the trigger, the mechanisms, and what is ruled out.
   var statements: [Statement] {
     let reasons = mechanisms() + [failedCalls()].compactMap(\.self)
-    var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
+    var all = [trigger(isExplained: !reasons.isEmpty), brokenPart].compactMap(\.self) + reasons
     if !all.isEmpty {
-      all[0].statements += brokenPart
+      if brokenPart == nil { all[0].statements += bug }
       if !incident.harm.isWidespread { all[0].label = WordingRootCause.trigger }
     }
     return (all + [ruledOut()].compactMap(\.self)).enumerated().flatMap { number, item in
@@ -31,12 +31,17 @@ struct IncidentCause: IncidentPart {
     }
   }
 
-  /// The part of Nacos that the trigger broke, and the bug behind that.
-  private var brokenPart: [Statement] {
-    var sentences: [Message?] = []
-    if !incident.nodeProblems.isEmpty { sentences.append(incident.malfunction?.title) }
-    sentences.append(incident.bug?.sentence)
-    return sentences.compactMap(\.self).map { explain(wording.asSentence(wording.localized($0))) }
+  /// The part of Nacos that a node problem broke, and the bug behind that.
+  private var brokenPart: Item? {
+    guard !incident.nodeProblems.isEmpty, let broken = incident.malfunction else { return nil }
+    return Item(
+      label: WordingRootCause.worsened, certainty: broken.verdict,
+      statements: [explain(wording.localizedSentence(broken.title))] + bug,
+      evidence: broken.evidence)
+  }
+
+  private var bug: [Statement] {
+    [incident.bug?.sentence].compactMap(\.self).map { explain(wording.localizedSentence($0)) }
   }
 
   private func explain(_ cause: WordingRootCause) -> Statement { explain(words(cause)) }

@@ -248,7 +248,10 @@ struct IncidentSummaryBuilder {
   /// The first sentences on a finding: the cause, and then the harm or who logged it.
   private func opening(of main: Facts.Finding, among alike: [Facts.Finding]) -> [Statement] {
     let period = Facts.Interval(around: alike.map(\.interval))
-    let similar = similarWording.similarSuffix(main, in: alike)
+    // The title names the node that failed to push, which would be read for the other subscribers too.
+    let named =
+      main.matches(.pushFailed) ? alike.filter { $0.nodes.affected == main.nodes.affected } : alike
+    let similar = similarWording.similarSuffix(main, in: named)
     // From the fullest to the shortest.
     let completions: [(RichText) -> RichText] = [
       { wording.dated($0 + similar, period, isOver: !main.isOngoing) },

@@ -12,7 +12,7 @@ struct IncidentPartsTests {
     let sections = Wording(Diagnosis(report), RenderOptions())
     let incident = try #require(sections.incidents.first)
     return IncidentChapter(incident: incident, wording: sections).parts(
-      level: 2, .init(maxServices: 20)
+      level: 2, .init(maxRows: 20)
     ).flatMap(\.phrases).map(\.plainText).joined(separator: " ")
   }
 

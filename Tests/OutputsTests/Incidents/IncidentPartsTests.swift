@@ -39,8 +39,9 @@ struct IncidentPartsTests {
   }
 
   private func impact(_ sections: Wording) -> [String] {
-    texts(
-      ImpactTable(harm: Harm(sections.facts.wrongListings), wording: sections).blocks(maxRows: 5))
+    var incident = Incident(kind: .other)
+    incident.harm = Harm(sections.facts.wrongListings)
+    return texts(ImpactTable(incident, sections).blocks(maxRows: 5))
   }
 
   private func rows(_ incident: Incident, _ sections: Wording) -> [String] {
@@ -152,11 +153,7 @@ struct IncidentPartsTests {
   }
 
   private func actions(_ incident: Incident, _ sections: Wording) -> [DocumentBlock] {
-    IncidentActions(
-      incident,
-      followUp: StatementBuilder(sections).items(
-        .action, of: StatementBuilder(sections).statements(of: incident)), sections
-    ).blocks
+    TaskChecklist(sections).blocks(of: incident.tasks)
   }
 
   @Test("An action names its instances, begins with the step, and gives only a new reason")

@@ -91,7 +91,8 @@ extension Facts.Finding {
   /// True if its advice is to correct a state that has since ended.
   package var needsNoRepair: Bool {
     guard !isOngoing else { return false }
-    return isMalfunction || matches(.wrongListing) || isAboutOperation && !isStaleListing
+    return isMalfunction || matches(anyOf: .wrongListing, .pushFailed)
+      || isAboutOperation && !isStaleListing
   }
 
   /// True if the finding comes from the answers of the members, not from logs.

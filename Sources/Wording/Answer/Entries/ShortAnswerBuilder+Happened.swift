@@ -32,7 +32,8 @@ extension ShortAnswerBuilder {
     return NodeProblemGroup.of(problems).map { group in
       let first = group.first
       // Ongoing problems all report the same missing instances.
-      let blocking = group.all.filter { !$0.missingInstances.isEmpty }.prefix(1)
+      let isCounted = lead?.harms.contains { $0.kind == .missing } == true
+      let blocking = group.all.filter { !isCounted && !$0.missingInstances.isEmpty }.prefix(1)
       let missing = blocking.flatMap { statements.missingInstances(.impact, during: $0) }
       let caused = consequences(of: group.all)
       let effects = selection.selecting(missing) + caused.map { Statement(.impact, describe($0)) }
