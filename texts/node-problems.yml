@@ -508,6 +508,9 @@ cpuOrHeap:
       zh: '请加入 {nodes} 的 nacos_gc.log。若其中没有接连的 Full GC，请检查 CPU 限额和主机的换页。'
   many: slow
   manyAdvice: slow
+  afterwards:
+    en: 'Check the CPU limit and the swapping of {nodes}; nacos_gc.log would show whether the heap was full instead.'
+    zh: '请检查 {nodes} 的 CPU 限额和内存交换；nacos_gc.log 可以说明是否是堆占满。'
 cpuOrEarlierHeap:
   title: cpuOrHeap
   ongoing: cpuOrHeap

@@ -834,7 +834,8 @@ WordingScope:
   onlyCollections:
     en: 'The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.'
     zh: 'GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。'
-  noNamingLogs:
+  noNamingLogs: {en: 'No naming log was read. Add naming-server.log and naming-push.log.', zh: '未读取到 naming 日志。请加上 naming-server.log 和 naming-push.log。'}
+  noNamingLogsOf:
     en: 'No naming log of {nodes} was read. Add naming-server.log and naming-push.log.'
     zh: '未读取到 {nodes} 的 naming 日志。请加上 naming-server.log 和 naming-push.log。'
 

@@ -712,7 +712,8 @@ package struct WordingScope: MessageArgument, Hashable {
   package static func `unreadMembers`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.", "未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。"), ["count": count.message])) }
   package static func `withValues`(says: any MessageArgument, values: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{says}: {values}", "{says}：{values}"), ["says": says.message, "values": values.message])) }
   package static var `onlyCollections`: Self { Self(message: Message(generated: Bilingual("The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.", "GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。"))) }
-  package static func `noNamingLogs`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No naming log of {nodes} was read. Add naming-server.log and naming-push.log.", "未读取到 {nodes} 的 naming 日志。请加上 naming-server.log 和 naming-push.log。"), ["nodes": nodes.message])) }
+  package static var `noNamingLogs`: Self { Self(message: Message(generated: Bilingual("No naming log was read. Add naming-server.log and naming-push.log.", "未读取到 naming 日志。请加上 naming-server.log 和 naming-push.log。"))) }
+  package static func `noNamingLogsOf`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No naming log of {nodes} was read. Add naming-server.log and naming-push.log.", "未读取到 {nodes} 的 naming 日志。请加上 naming-server.log 和 naming-push.log。"), ["nodes": nodes.message])) }
 }
 
 package struct WordingCoverage: MessageArgument, Hashable {

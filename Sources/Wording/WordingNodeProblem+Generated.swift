@@ -260,7 +260,8 @@ ongoingTitle: Message(generated: Bilingual("{nodes} probably gets too little CPU
 title: Message(generated: Bilingual("{nodes} was slow: it got too little CPU, or its heap was full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log decides: with a full heap, one full collection follows another.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}。可由它的 nacos_gc.log 判定：堆占满时，Full GC 会接连发生。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add nacos_gc.log of {nodes}. If it has no series of full collections, check the CPU limit and the swapping of the host.", "请加入 {nodes} 的 nacos_gc.log。若其中没有接连的 Full GC，请检查 CPU 限额和主机的换页。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little CPU, or its heap is full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little CPU, or its heap is full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Check the CPU limit and the swapping of {nodes}; nacos_gc.log would show whether the heap was full instead.", "请检查 {nodes} 的 CPU 限额和内存交换；nacos_gc.log 可以说明是否是堆占满。"), ["nodes": nodes.message]))
     case .`cpuOrEarlierHeap`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow: it got too little CPU, or its heap was full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log would decide, but begins later: Java 8 overwrites it at a restart.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}。本可由 nacos_gc.log 判定，但它从卡顿之后才开始：Java 8 重启时会覆盖该日志。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),

@@ -125,7 +125,9 @@ package struct ShortAnswer {
     verdict = builder.verdict(toDo: toDo.count, toCheck: toCheck.count)
     incidents = builder.incidentCount(after: verdict).map { wording.words($0) } ?? RichText()
     scope =
-      notes.sentences(countsHiddenTasks: !wording.tasks.isEmpty) + builder.unfinishedStarts()
+      notes.sentences(
+        countsHiddenTasks: !wording.tasks.isEmpty || wording.facts.otherFilters.isEmpty)
+      + builder.unfinishedStarts()
       + builder.applicationNotes()
     subjectLines = InstanceLives(wording).lines + builder.leadingConsumerLines()
     lateSync = QuestionFlags(wording).lateSync

@@ -49,10 +49,9 @@ extension ShortAnswerBuilder {
     let quiet = QuietVerdict(wording).verdict
     // An all-clear requires logs that were fully read and understood.
     let isComplete = quiet.state != .unknown || AllClearCheck(facts).isOnlyNarrow
-    if isComplete, facts.hiddenTaskCount > 0 {
-      // An answer about one name is still a full answer about that name.
-      let state = facts.otherFilters.isEmpty ? Verdict.State.over : .unknown
-      return verdict(state, WordingVerdict.hidesTasks(count: facts.hiddenTaskCount))
+    // An answer about one name is a full answer about that name, and its notes count the other tasks.
+    if isComplete, facts.hiddenTaskCount > 0, !facts.otherFilters.isEmpty {
+      return verdict(.unknown, WordingVerdict.hidesTasks(count: facts.hiddenTaskCount))
     }
     if quiet.state == .unknown, hasNoFault { return quiet }
     guard isComplete else {
@@ -120,7 +119,10 @@ extension ShortAnswerBuilder {
       verdict.isClear || isLimited && facts.input.hasRecords || !unseen.isEmpty
     else { return [] }
     var caveats: [WordingScope] = []
-    if !unseen.isEmpty, hasNoFault { caveats.append(.noNamingLogs(nodes: NameList(unseen))) }
+    if !unseen.isEmpty, hasNoFault {
+      let areAll = unseen.count == facts.nodes.count
+      caveats.append(areAll ? .noNamingLogs : .noNamingLogsOf(nodes: NameList(unseen)))
+    }
     if facts.registry == nil, facts.unreadMemberCount != 0 {
       caveats.append(.unreadMembers(count: facts.unreadMemberCount))
     }

@@ -237,13 +237,18 @@ extension IncidentSummaryBuilder {
     let asked = dated(request, at: operation.began)
     let result = operationWording.result(of: operation)
     let inTwo = [wording.asSentence(asked), result.capitalized].joined(separator: words.gap)
-    draft.add(
-      .harm, wording.firstShort([[asked, result].joined(separator: words.semicolon), inTwo]))
+    let story = wording.firstShort([[asked, result].joined(separator: words.semicolon), inTwo])
     if let reason = reason(for: main) {
       draft.add(.cause, cause(say(reason), main.verdict))
+      draft.add(.harm, story)
       draft.add(.harm, outcome(of: main))
+    } else if main.matches(.operationFailed), operation.isRejected {
+      // Its title has the request and the error.
+      draft.add(.cause, cause(main) { dated($0, at: operation.began) })
+      draft.statements += statementBuilder.sentences(.detail, of: main)
     } else {
       draft.add(.cause, cause(main))
+      draft.add(.harm, story)
       draft.statements += statementBuilder.sentences(.detail, of: main)
     }
     if !main.matches(.offlineInherited), !main.matches(.offlineForgotten, .v1) {

@@ -90,7 +90,8 @@ extension Facts.Finding {
 
   /// True if its advice is to correct a state that has since ended.
   package var needsNoRepair: Bool {
-    guard !isOngoing else { return false }
+    // The advice for an expired copy is an upgrade.
+    guard !isOngoing, !matches(.wrongListing, .copy) else { return false }
     return isMalfunction || matches(anyOf: .wrongListing, .pushFailed)
       || isAboutOperation && !isStaleListing
   }
