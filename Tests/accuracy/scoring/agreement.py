@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from . import chapters, tool
-from .chapters import DURATION, ROUNDING_MS, Row, is_one_of, rows_of
+from . import answer_text, chapters, harm_lines, tool
+from .listings import DURATION, ROUNDING_MS, Row, is_one_of, of_kind, offset_of, rows_of, times_ms
 from .messages import SteppedFollower
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
@@ -21,11 +21,16 @@ STATUS_AFTER_MS = 20_000
 
 _IP = r"(?P<ip>\d+\.\d+\.\d+\.\d+)"
 _SAME_SENTENCE = r"(?:(?!\. |\d+\.\d+\.\d+\.\d+).)*?"
+_PLACE = r"(?:on [\w, ]+?|\(\d+ on [\w, ]+\)(?: on and off)?)"
+# Of a range, this takes the longest time; `harm_lines` checks both ends.
+_RANGE = rf"(?:about |[\d mins]+ to )?{DURATION}"
 _CLAIMS = [
     re.compile(pattern)
     for pattern in (
         rf"{_IP}\S* \((?!account){_SAME_SENTENCE}kept listing it for {DURATION}",
-        rf"(?:running, but missing|stayed listed) on [\w, ()]+? for {DURATION}",
+        rf"(?:missing|stayed listed|So \w+ \d+ more \w+) {_PLACE} for {_RANGE}",
+        rf"had no healthy instance {_PLACE} for {_RANGE}",
+        rf"Longest: {DURATION}",
         rf"still listed it {DURATION} later",
     )
 ]
@@ -33,7 +38,12 @@ _ROW = re.compile(rf"(?P<kind>Stale|Missing) on (?P<nodes>[\w, ]+?) for {DURATIO
 
 
 def score(context: Context, options: Options) -> Result:
-    return over_captures(context, options, _score_capture).result(OUTPUTS, ("contradictions",))
+    tally = over_captures(context, options, _score_capture)
+    result = tally.result(OUTPUTS, ("contradictions",))
+    # Claims are found by their wording, so a new wording must not make them vanish.
+    for output in ("answer", "report", "chapters", "question"):
+        result.figures[f"{output}-statements"] = tally.checked[output]
+    return result
 
 
 def _score_capture(context: Context, options: Options, directory: Path) -> Tally:
@@ -47,6 +57,7 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
         chapters.check(tally, (work / "all.md").read_text(), report)
         answer = tool.run(context, *sources, "--all", "--lang", "en", statuses=STATUSES)
         _check_text(tally, "answer", _plain(answer.stdout), rows)
+        _check_summary(tally, answer.stdout.decode(), report)
         _check_text(tally, "report", _plain((work / "all.md").read_bytes()), rows)
         _check_follow(tally, context, sources, work, rows)
     if named := [row for row in rows if row.ip]:
@@ -69,10 +80,30 @@ def _durations(rows: list[Row]) -> list[int]:
     return [row.end - row.begin for row in rows] + list(sums.values())
 
 
+def _empty_durations(rows: list[Row]) -> list[int]:
+    """How long each node listed nothing of a service, in each incident."""
+    incidents = ([row for row in rows if row.number == one] for one in {row.number for row in rows})
+    return [time for own in incidents for time in times_ms(of_kind(own, "empty"))]
+
+
+def _check_summary(tally: Tally, answer: str, report: tool.Json) -> None:
+    """Checks the lines on the harm as in a chapter."""
+    lines = answer_text.summary(answer)
+    if not any(one["number"] for one in report["incidents"]):
+        return
+    lead = re.search(r"Incident (\d+)\. ", " ".join(lines))
+    facts = harm_lines.IncidentFacts.of(report, int(lead[1]) if lead else 1, offset_of(answer))
+    for is_right, statement in harm_lines.check(lines, facts):
+        tally.check("answer", is_right, statement)
+
+
 def _check_text(tally: Tally, output: str, text: str, rows: list[Row]) -> None:
     for claim in (claim for pattern in _CLAIMS for claim in pattern.finditer(text)):
         own = [row for row in rows if row.ip == claim.groupdict().get("ip", row.ip)]
-        tally.check(output, is_one_of(claim, _durations(own)), claim[0])
+        durations = [] if claim[0].startswith("had no") else _durations(own)
+        if claim[0].startswith(("had no", "So did", "Longest")):
+            durations += _empty_durations(own)
+        tally.check(output, is_one_of(claim, durations), claim[0])
     affected = {(row.number, row.instance) for row in rows}
     counts = sorted(Counter(group for group, _ in affected).values())
     for claim in re.finditer(r"(\d+) instances? affected", text):

@@ -1,8 +1,8 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    agreement, api, episodes, failed_calls, field, generated, guesses, habits, harm, kept,
-    kubernetes, messages, outside, pager, parts, present_state, questions, releases, replay,
+    agreement, api, episodes, failed_calls, field, first_screen, generated, guesses, habits, harm,
+    kept, kubernetes, messages, outside, pager, parts, present_state, questions, releases, replay,
     report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
 )
 from .api import followed
@@ -19,6 +19,7 @@ SCORERS: dict[str, Scorer] = {
     "present-state": present_state.score,
     "same-answer": same_answer.score,
     "agreement": agreement.score,
+    "first-screen": first_screen.score,
     "harm": harm.score,
     "questions": questions.score,
     "pager": pager.score,
