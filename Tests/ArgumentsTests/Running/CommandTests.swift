@@ -72,12 +72,19 @@ struct CommandTests {
   }
 
   @Test("the answer has colours on a terminal only, and COLUMNS is its width") func terminal() {
+    // A check mark needs both the lists and the requests.
+    var engine = FakeEngine()
+    engine.report.nodes[0].logs = [LogKind.namingServer, .access].map { kind in
+      var log = Facts.LogCoverage()
+      (log.log, log.records, log.matched) = (kind.name, 1, 1)
+      return log
+    }
     let narrow = desk.processEnvironment(["logs"], environment: ["COLUMNS": "40"], terminal: true)
-    #expect(Nacoscope.run(narrow, FakeEngine()) == .finished)
+    #expect(Nacoscope.run(narrow, engine) == .finished)
     #expect(desk.out.hasPrefix("\u{1B}[32m✓ ") && desk.err.contains("-o report.html"))
     #expect(desk.out.split(separator: "\n").allSatisfy { TextColumns.width(String($0)) <= 40 })
     let piped = FakeProcess()
-    _ = Nacoscope.run(piped.processEnvironment(["logs", "--brief"]), FakeEngine())
+    _ = Nacoscope.run(piped.processEnvironment(["logs", "--brief"]), engine)
     #expect(piped.out.hasPrefix("✓ ") && piped.err.isEmpty)
   }
 

@@ -117,7 +117,7 @@ struct StatusCommandTests {
   @Test("analyze shows the state of an instance to which nothing happened")
   func healthyInstance() throws {
     let result = try ToolRunner.run([Self.fixture.directory.path, "10.77.0.111:8080", "--brief"])
-    #expect(result.err.isEmpty && result.out.contains("Port 7848 is closed"))
+    #expect(result.err.isEmpty && result.out.contains("Probable cause: port 7848 is closed"))
     #expect(result.out.contains("10.77.0.111:8080 (orders): online on all nodes since 05:03:"))
   }
 }

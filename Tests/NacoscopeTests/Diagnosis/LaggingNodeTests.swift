@@ -16,7 +16,8 @@ struct LaggingNodeTests {
   func afterDeregistration() {
     let text = answer(Fixture("clicked-node-behind").report)
     for part in [
-      "node1 applied the change", "very likely node2", "node3 kept listing it", "because port 7848",
+      "node1 applied the change", "very likely node2", "node3 kept listing it",
+      "Probable cause: port 7848",
       "48 s",
     ] {
       #expect(text.contains(part), "\(text)")

@@ -20,8 +20,9 @@ struct LongRunningTests {
   func wrongListings() {
     let text = answer(Self.fixture.report)
     for part in [
-      "4 instances in 4 services stayed listed on node1", "up to 69 s", "Port 7848",
-      "mail-rule, report-core",
+      "4 stopped or offline instances stayed listed (2 on node1, 2 on all nodes)",
+      "Longest: 69 s (mail-rule on node1)", "Probable cause: port 7848 was closed",
+      "mail-rule, report-core and 2 more services",
     ] {
       #expect(text.contains(part), "\(text)")
     }

@@ -172,14 +172,17 @@ extension LoggedErrorTests {
     #expect(answer.contains("and still has none") && !answer.contains("Nothing went wrong"))
   }
 
-  @Test("Harmless lines are counted below an all-clear")
+  @Test("Harmless lines are counted below a verdict without a fault")
   func harmlessLines() throws {
     let harmless = (910, "WARN [ThreadPoolManager] Destruction of the end")
     let answer = try StandaloneServerLogs.answer([
       "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 900) + [harmless])
     ]
     )
-    #expect(answer.contains("Nothing went wrong") && answer.contains("1 line looks like trouble"))
+    #expect(
+      answer.hasPrefix("● These logs show no fault, but they cannot show wrong lists."), "\(answer)"
+    )
+    #expect(answer.contains("1 line looks like trouble"), "\(answer)")
   }
 
   @Test("A client that names the namespace public is found in config-client-request.log")

@@ -52,7 +52,8 @@ struct AnswerSummaryTests {
     ])
     let changes = try output.out.split(separator: "\n").map { try JSONValue(reading: String($0)) }
     let change = try #require(changes.last { $0["rule"]?.string == "cut-off" }, "\(output.err)")
-    #expect(change["summary"]?["en"]?.string?.contains("because node3 was cut off") == true)
+    #expect(
+      change["summary"]?["en"]?.string?.hasPrefix("Probable cause: node3 was cut off") == true)
   }
 
   @Test("the summary stays however many tasks there are", arguments: [80, 110], Language.allCases)

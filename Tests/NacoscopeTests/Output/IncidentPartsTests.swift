@@ -56,11 +56,12 @@ struct IncidentPartsTests {
 
   private static let facts: [String: [String]] = [
     "offline-one-node-behind": [
-      "10.0.4.1:8080 on node3 for 57 s in all 10.77.0.104", "only from the Raft leader",
+      "cut-0 stopped or offline, but listed 10.0.4.1:8080 node3 57 s 10.77.0.104",
+      "only from the Raft leader",
       "Ruled out: the 14 heartbeats",
       "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
       "07:13:54 node3 lists 10.0.4.1:8080 again, without its offline state",
-      "Ask the user at 10.77.0.101", "test its ports from another node",
+      "Find out whether the network of node3 failed or its host was overloaded",
     ],
     "clicked-node-behind": [
       "Consumer app-web wrongly listed", "app-web logged 10 failed calls",
@@ -68,11 +69,11 @@ struct IncidentPartsTests {
       "because it has deregistered",
     ],
     "heartbeat-after-offline-2.3.2": [
-      "10.0.1.21:8080 on all nodes", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
+      "10.0.1.21:8080 all 22 s so far", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
     ],
     "failed-calls": [
       "45 from app-web, 6 from app-gateway", "keeps using its last list",
-      "05:19:09 app-web notices that it has lost", "Next: Check the network",
+      "05:19:09 app-web notices that it has lost", "Actions Check the network",
     ],
     "offline-record-expired": ["node3 served no clients for", "07:16:22 node3 stops"],
   ]
@@ -113,12 +114,12 @@ struct IncidentPartsTests {
     #expect(command.contains("ip=10.9.0.5&port=81&enabled=true"))
     #expect(HTMLReport.render(Diagnosis(report)).contains(Escaping.html(command.unredacted)))
     let text = try parts(of: report)
-    for fact in [
-      "No instance of pay has been online", "pay has no instance online any more",
-      "does that for 10.9.0.5:81",
-    ] {
+    for fact in ["No instance of pay has been online", "pay has no instance online any more"] {
       #expect(text.contains(fact))
     }
+    let markdown = MarkdownReport.render(Diagnosis(report))
+    let opening = try #require(markdown.components(separatedBy: "## Summary").first)
+    #expect(opening.replacing("`", with: "").contains("does that for 10.9.0.5:81"), "\(opening)")
   }
 
   @Test("The usual cause of an error is the opening of its text", arguments: Fixture.all)

@@ -50,30 +50,37 @@ struct IncidentSummaryTests {
       (
         "offline-one-node-behind",
         [
-          "10.0.4.1:8080", "because node3 was cut off", "ended at 07:14:36",
-          "add remote-digest.log of node3", "on and off", "after the fault had ended",
+          "10.0.4.1:8080", "Probable cause: node3 was cut off", "ended at 07:14:36",
+          "its remote-digest.log would show which", "on and off", "after the fault had ended",
         ]
       ),
       (
         "clicked-node-behind",
         [
-          "offline through node3", "because port 7848",
+          "offline through node3", "Probable cause: port 7848",
           "between all nodes", "that port (Raft)",
         ]
       ),
       (
         "heartbeat-after-offline",
         [
-          "10.0.1.21:8080", "because its client kept sending heartbeats",
+          "10.0.1.21:8080", "Cause: the client of 10.0.1.21:8080 (orders) kept sending heartbeats",
           "offline instead of deleting",
         ]
       ),
       (
         "delete-had-no-effect",
-        ["10.77.0.102:8080", "because an HTTP DELETE cannot", "offline instead of deleting"]
+        [
+          "10.77.0.102:8080", "Probable cause: an HTTP DELETE cannot",
+          "offline instead of deleting",
+        ]
       ),
       (
-        "failed-calls", ["to orders failed", "some because", "others because", "To avoid a repeat"]
+        "failed-calls",
+        [
+          "to orders failed", "Cause: app-web had lost its connection",
+          "because a load balancer used an outdated list", "Follow-up: check the network",
+        ]
       ),
     ])
   func mainSummary(name: String, phrases: [String]) throws {

@@ -16,6 +16,15 @@ struct ReportReadabilityTests {
     return String(text[..<appendix.lowerBound])
   }
 
+  /// The section of a report below one of these headings, up to the next heading; empty if there is none.
+  private func section(_ titles: [String], of text: String) -> String {
+    let sections = text.components(separatedBy: "\n#")
+    let found = sections.first { section in
+      titles.contains { section.drop { $0 == "#" }.hasPrefix(" \($0)\n") }
+    }
+    return found.map { "\n#" + $0 } ?? ""
+  }
+
   @Test("one incident follows the outline of a post-mortem")
   func outline() throws {
     let lines = try body(Fixture("offline-one-node-behind")).components(separatedBy: "\n")
@@ -23,7 +32,7 @@ struct ReportReadabilityTests {
     #expect(lines[1].contains(/· over · fault .* · \*\*1 thing to check/))
     #expect(
       lines.filter { $0.hasPrefix("##") } == [
-        "## Summary", "## Impact", "## Cause", "## Timeline", "## Actions",
+        "## Still open", "## Summary", "## Impact", "## Cause", "## Timeline", "## Actions",
       ])
     #expect(lines.contains("```text") && lines.contains { $0.hasPrefix("- [ ] ") })
   }
@@ -33,7 +42,12 @@ struct ReportReadabilityTests {
     arguments: Fixture.all, Language.allCases)
   func concise(_ fixture: Fixture, _ language: Language) throws {
     let text = try body(fixture, language)
-    let lines = text.components(separatedBy: "\n").dropLast()
+    // The open tasks precede the chapters and must be clear without them, so a chapter may restate their facts.
+    let open = section(["Still open", "尚未解决"], of: text)
+    let chapters = open.isEmpty ? text : text.replacing(open, with: "")
+    #expect(open.count { $0 == "\n" } <= 10)
+    #expect(repeats(in: open + section(["Actions", "后续措施"], of: text)) == [])
+    let lines = chapters.components(separatedBy: "\n").dropLast()
     let incidents = lines.count { $0.hasSuffix(language == .en ? "## Summary" : "## 摘要") }
     // A table of worst rows has a lead, a head and up to three rows, with two empty lines.
     let worstRows = 8 * lines.count { $0.contains(/`nacoscope (sync|heartbeats)`/) }
@@ -44,7 +58,7 @@ struct ReportReadabilityTests {
       String($0.text.unredacted.prefix { !$0.isNewline }.suffix(60))
     }
     #expect(rawEnds.filter { $0.count == 60 && text.range(of: $0, options: .literal) != nil } == [])
-    #expect(repeats(in: text) == [])
+    #expect(repeats(in: chapters) == [])
     #expect(!text.contains(/\): Other causes|）：其他原因/))
   }
 
@@ -62,13 +76,13 @@ struct ReportReadabilityTests {
 
   /// The sentences outside headings, tables and code blocks that an earlier sentence equals or contains.
   ///
-  /// A summary's "Next step" is exempt, because it announces the first action.
+  /// A summary's "Next step" or "Follow-up" is exempt, because it announces the first action.
   private func repeats(in markdown: String) -> [String] {
     let prose = markdown.components(separatedBy: "\n```").enumerated().filter { $0.offset % 2 == 0 }
     let labels =
       /^- (\[ \] |Trigger|Evidence|Why|起因|依据|持续原因|重新上线原因|调用失败原因).*?(: |：)|^- |Reason: |原因：/
     let decorations =
-      /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |To avoid a repeat|下一步：|为避免再次).*/
+      /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |Follow-up: |下一步：|后续：).*/
     let lines: [String] = prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
     var sentences: [String] = []
     for line in lines where !line.hasPrefix("#") && !line.hasPrefix("|") {
