@@ -38,7 +38,9 @@ struct MarkdownReportTests {
   @Test("missing input is reported before the incident")
   func caveats() {
     let lines = render().split(separator: "\n")
-    #expect(lines[1].contains("**No tasks found, but the answer is not complete.**"))
+    #expect(
+      lines[1].contains(
+        "**No tasks found, but the answer is not complete. Requests could not be seen.**"))
     #expect(
       lines[2...4] == [
         "- Not read in full: `node2/x.gz`: ends in the middle of a block.",

@@ -39,6 +39,10 @@ struct IncidentPartsTests {
   }
 
   private func impact(_ sections: Wording) -> [String] {
+    // Only logs show durations.
+    var facts = sections.facts
+    facts.nodes = [SampleReports.node(1)]
+    let sections = Wording(Diagnosis(facts), RenderOptions())
     var incident = Incident(kind: .other)
     incident.harm = Harm(sections.facts.wrongListings)
     return texts(ImpactTable(incident, sections).blocks(maxRows: 5))
@@ -80,15 +84,16 @@ struct IncidentPartsTests {
   @Test("The impact adds up the periods of a node")
   func wrongListing() {
     #expect(
-      impact(sections([history(west: [50, 70, 82])])).suffix(3) == [
-        "pay", "1", "10.9.0.4:81 on west for 42 s in all",
+      impact(sections([history(west: [50, 70, 82])])).suffix(6) == [
+        "pay", "stopped or offline, but listed", "10.9.0.4:81", "west", "42 s", "none logged",
       ])
   }
 
   @Test("A listing that continues has no recovery")
   func ongoing() {
     let (incident, sections) = (offline(isOver: false), sections([history(west: [])]))
-    #expect(impact(sections).last == "10.9.0.4:81 on west for 9 min 40 s so far")
+    #expect(
+      impact(sections).suffix(4) == ["10.9.0.4:81", "west", "9 min 40 s so far", "none logged"])
     let rows = rows(incident, sections)
     #expect(rows.contains("10:00:21 east stops listing 10.9.0.4:81; west still lists it"))
     #expect(rows.last?.hasPrefix("10:10:00 the logs end") == true)
@@ -142,7 +147,7 @@ struct IncidentPartsTests {
     var incident = offline(isOver: false)
     incident.tasks = issues.map { Diagnosis.Task(isCertain: true, source: .open($0)) }
     let shown = MarkdownReport.render(actions(incident, sections()))
-    #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:1000` (`pay`)"))
+    #expect(shown.hasPrefix("- [ ] **To do:** 10.9.0.4:1000 (pay) is still online on node0:"))
     #expect(issues.prefix(kinds).allSatisfy { shown.contains($0.text.en) })
     #expect(
       shown.contains("--appendix") == (issues.count > 12) && shown.ranges(of: "curl ").count <= 12)
@@ -156,8 +161,8 @@ struct IncidentPartsTests {
     TaskChecklist(sections).blocks(of: incident.tasks)
   }
 
-  @Test("An action names its instances, begins with the step, and gives only a new reason")
-  func imperative() {
+  @Test("An action has its time, its instances, what is wrong with them, and the step")
+  func actionText() {
     var incident = Incident(kind: .other, isOver: false)
     let situations: [Facts.UnresolvedIssue.Situation] = [.undone, .undone, .offlineFailed]
     incident.unresolvedIssues = zip(81..., situations).map { port, situation in
@@ -170,8 +175,8 @@ struct IncidentPartsTests {
     }
     #expect(
       texts(self.actions(incident, sections())) == [
-        "Now, for 10.9.0.4:81 (pay), 10.9.0.4:82 (pay): Take it offline again.",
-        "Now, for 10.9.0.4:83 (pay): Try again. Reason: 10.9.0.4:83 (pay) is still online on west: the request to node1 to take it offline failed (500).",
+        "To do, since 10:00:20: 10.9.0.4:81 (pay) was taken offline through node1 but is online again on west. Nobody put it online. The same happened to 10.9.0.4:82 (pay). Take it offline again.",
+        "To do, since 10:00:20: 10.9.0.4:83 (pay) is still online on west: the request to node1 to take it offline failed (500). Try again.",
       ])
   }
 
@@ -186,7 +191,9 @@ struct IncidentPartsTests {
     }
     let actions = texts(self.actions(incident, sections()))
     #expect(
-      actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: If it should run, start it.")
+      actions == [
+        "To check: cart has no instances left: its clients sent no heartbeats or lost their connections. The same happened to pay. If it should run, start it."
+      ]
     )
   }
 
@@ -217,7 +224,7 @@ struct IncidentPartsTests {
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
     let statements = StatementBuilder(sections()).statements(
       of: Incident(kind: .nodeProblem, nodeProblems: [pause]))
-    #expect(statements.filter { $0.text.plainText == pause.text.en }.map(\.role) == [.cause])
+    #expect(statements.filter { $0.text.plainText == pause.text.en }.map(\.role) == [.detail])
     #expect(statements.map(\.role) == statements.map(\.role).sorted())
   }
 

@@ -86,13 +86,11 @@ struct IncidentTests {
     let (title, text) = try mainSummary()
     #expect(
       title == "node2 was paused; node2 learned late that 172.20.0.9:9000 (cart) was taken offline")
-    #expect(
-      text.contains(
-        "but node2 got the change 31 s late, because node2 was paused"
-      ))
+    #expect(text.hasPrefix("Cause: node2 was paused (06:09:39 – 06:10:19). "))
+    #expect(text.contains("but node2 got the change 31 s late."))
     #expect(text.contains("node1 and node3 applied the change within 2 s"))
     #expect(
-      text.hasSuffix("To avoid a repeat, check the GC log, the CPU limit and the host of node2."))
+      text.hasSuffix("Follow-up: check the GC log, the CPU limit and the host of node2."))
     #expect(!text.contains("Heartbeats"))
     report.operations[0].differential = [
       SampleReports.cause(.heartbeatAfterOffline, .ruledOut, .noBeatAfter)
@@ -114,7 +112,8 @@ struct IncidentTests {
     report.operations = [Self.offline(.init(milliseconds: 9_000, isOver: true, isCertain: false))]
     let (title, text) = try mainSummary()
     #expect(title.hasPrefix("node2 may have kept"))
-    #expect(text.contains("the logs do not show why") && !text.contains("because"))
+    #expect(text.hasPrefix("The logs do not show the cause. "))
+    #expect(!text.contains("because"))
   }
 
   @Test("a rolling restart is one incident, and a restart an hour later is another")
@@ -212,9 +211,10 @@ struct IncidentTests {
     }
     #expect(
       try mainSummary().text.contains(
-        "2 instances in 2 services were running, but missing on node2 for 35 s so far"))
+        "172.20.0.9:9000 (mail) is running, but missing on node2 (since 06:09:50). 1 more instance was affected earlier."
+      ))
     report.wrongListings[1].isOver = true
-    #expect(try mainSummary().text.contains("were running, but missing on node2 for 35 s:"))
+    #expect(try mainSummary().text.contains("2 running instances were missing on node2 for 35 s:"))
   }
 
   @Test(
@@ -274,8 +274,10 @@ struct IncidentTests {
     #expect(error.text.en == "Usual cause: A lock. It was logged 7 times.")
     report.findings = [error]
     let text = try mainSummary().text
-    #expect(text.hasPrefix("node2 logged 7 errors ("))
-    #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock. To avoid a repeat, free it."))
+    #expect(
+      text
+        == "Cause: MySQL is slow (06:09:59 – 06:10:04). node2 logged 7 errors. Usual cause: A lock. Follow-up: free it."
+    )
   }
 
   private static func failedCalls(_ count: Int, at start: Int64) -> Facts.Finding {
@@ -315,7 +317,9 @@ struct IncidentTests {
     error.setPattern(.init(title: Bilingual("The client lost Nacos", "客户端断开")))
     (report.findings, report.applications) = ([push, error], ["web"])
     #expect(sections.incidents.count == 1)
-    #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
+    #expect(
+      try mainSummary().text.hasPrefix(
+        "Probable cause: the client lost Nacos. node1 could not push"))
     report.consumers = [Facts.Consumer(name: "web", host: "172.20.0.7")]
     #expect(sections.incidents.count == 1)
     report.consumers[0].host = "172.20.0.8"
@@ -473,7 +477,7 @@ struct IncidentTests {
     report.findings = [error]
     #expect(sections.incidents.map(\.isOver) == [false])
     let text = try mainSummary().text
-    #expect(text.contains("because MySQL refused the login."))
+    #expect(text.hasPrefix("Cause: MySQL refused the login. node2 is down (since 06:09:39)."))
     #expect(text.hasSuffix("Next step: correct db.password.0."))
   }
 }

@@ -43,7 +43,9 @@ struct PostMortemTests {
     #expect(lines[0].hasSuffix("(the worst of \(count) incidents)"))
     #expect(lines.count { $0.hasSuffix("| not over |") } == count)
     #expect(lines.count { $0 == "### Summary" } == min(count, 100))
-    #expect(lines.contains("## Actions for the other incidents") == (count > 100))
+    #expect(lines.filter { $0.hasPrefix("## ") }.prefix(2) == ["## Still open", "## Incidents"])
+    let open = lines.prefix { $0 != "## Incidents" }
+    #expect(open.count { $0.hasPrefix("- [ ] ") } == count)
     for number in 1...count {
       #expect(lines.count { $0.hasPrefix("- [ ] ") && $0.contains("Free disk \(number).") } == 1)
     }
@@ -60,14 +62,19 @@ struct PostMortemTests {
     #expect(answer.parts[0].entries.flatMap { $0.texts(.harm) }.count == 2)
   }
 
-  @Test("a single incident has its state in the header, and no overview")
+  @Test("a single incident has its state in the header, then its task, and no overview")
   func single() {
     let lines = Self.body(Self.report(errors: 1))
-    #expect(lines[1].hasPrefix("**Warning** · not over · since 07:09:39 · **1 thing left to do.**"))
-    #expect(lines[2] == "## Summary")
+    #expect(
+      lines[1].hasPrefix(
+        "**Warning** · not over · since 07:09:39 · **1 thing left to do. Requests could not be seen.**"
+      ))
+    #expect(lines[2] == "## Still open")
+    #expect(lines[3].hasPrefix("- [ ] **To do") && lines[3].hasSuffix("Free disk 1."))
+    #expect(lines[4] == "## Summary")
   }
 
-  @Test("a standing risk is one line after the incident")
+  @Test("a standing risk is one line among the open tasks")
   func standingRisk() {
     var report = Self.report(errors: 2)
     report.findings[1].rule = Rule.clockSkew.rawValue
@@ -76,9 +83,11 @@ struct PostMortemTests {
     report.findings[1].measured = [.offMs: 5_000]
     report.findings[1] = report.findings[1].observed()
     let lines = Self.body(report)
+    let open = lines.drop { $0 != "## Still open" }.prefix { $0 != "## Summary" }
     #expect(
-      lines.last
-        == "**Risk**: The clock of node2 is 5.00 s ahead. Synchronise the clocks (NTP, chrony).")
+      open.last
+        == "- [ ] **To do, since 08:09:39:** The clock of node2 is 5.00 s ahead. Synchronise the clocks (NTP, chrony)."
+    )
     #expect(lines.count { $0.contains("clock of node2") } == 1)
   }
 

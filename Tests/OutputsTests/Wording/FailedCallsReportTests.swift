@@ -153,7 +153,7 @@ struct FailedCallsReportTests {
       Facts.Consumer(
         name: "shop", host: "10.4.1.1", disconnections: [.init(from: start, to: start + 50_000)])
     ]
-    #expect(answer(report).contains("cannot push") == isListed)
+    #expect(answer(report).contains("could not push") == isListed)
   }
 
   @Test("a node problem does not hide the calls that it caused", arguments: [true, false])

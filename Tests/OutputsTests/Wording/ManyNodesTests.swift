@@ -36,8 +36,9 @@ struct ManyNodesTests {
     report.nodeProblems = (6...50).map { Self.hole($0) }
     #expect(
       Self.lines(report).dropFirst(2).dropLast().joined(separator: " ") == """
-        45 nodes did not write all their logs: node6, node7, node8 and 42 others (06:09:39 – 06:10:09); \
-        the logs show no effect on instances. To avoid a repeat, check the free space on their log disks (df -h).
+        Possible cause: 45 nodes did not write all their logs: node6, node7, node8 and 42 others \
+        (06:09:39 – 06:10:09). The logs show no effect on instances. \
+        Follow-up: check the free space on the log disk of node6, node7, node8 and 42 others (df -h).
         """)
   }
 
@@ -50,10 +51,10 @@ struct ManyNodesTests {
     #expect(parts.map { $0.count { $0.contains("did not write all its logs") } } == [1, 4])
     #expect(
       lines.joined(separator: " ").contains(
-        "To avoid a repeat, check the free space on the log disk of node1 (df -h)."))
+        "Follow-up: check the free space on the log disk of node1 (df -h)."))
     #expect(
       lines.dropLast().last
-        == "To avoid a repeat, check the free space on the log disk of node4 (df -h).")
+        == "Follow-up: check the free space on the log disk of node4 (df -h).")
   }
 
   @Test("a few incidents get an entry each, and many are counted")

@@ -70,15 +70,15 @@ struct ShortAnswerTests {
   func restarts() {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: 0), Self.restart(2, after: 60_000)]
+    for index in 0...1 { report.nodeProblems[index].verdict = .proved }
     #expect(
-      ShortAnswerText.render(Diagnosis(report)) == """
-        ● Nothing to do now. 1 incident, over since 06:10:59.
-        3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
-
-        Rolling restart: 2 of 3 nodes done; node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59); the logs show no
-        effect on instances. Deploys are safe again from 06:14:19.
+      ShortAnswerText.render(Diagnosis(report)).split(separator: "\n").joined(separator: " ") == """
+        ● Nothing to do now. 1 incident, over since 06:10:59. Requests could not be seen. \
+        3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00) \
+        Cause: rolling restart: 2 of 3 nodes done (06:09:39 – 06:10:59). The logs show no effect on instances. \
+        Each node was away in turn: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59). \
+        Deploys are safe again from 06:14:19. \
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
-
         """)
   }
 
@@ -88,7 +88,7 @@ struct ShortAnswerTests {
     report.unresolvedIssues = [Self.open()]
     let lines = ShortAnswerText.render(Diagnosis(report)).split(separator: "\n")
     #expect(
-      lines.dropFirst(1).prefix(4) == [
+      lines.dropFirst(2).prefix(4) == [
         "LEFT TO DO",
         "  since 06:09:39  10.0.3.5:8080 (slow-4) is still online on node2: the request to node1 to take it offline",
         "                  failed (500). Try again.",
@@ -129,9 +129,12 @@ struct ShortAnswerTests {
     report.unresolvedIssues = [Self.open(), Self.open()]
     report.unresolvedIssues[1].isCertain = false
     let text = ShortAnswerText.render(Diagnosis(report))
-    #expect(text.hasPrefix("● 1 thing left to do, 1 to check. 2 incidents, 1 not over.\n"))
     #expect(
-      MarkdownReport.render(Diagnosis(report)).contains("**1 thing left to do, 1 to check.**"))
+      text.hasPrefix(
+        "● 1 thing left to do, 1 to check. 2 incidents, 1 not over. Requests could not be seen.\n"))
+    #expect(
+      MarkdownReport.render(Diagnosis(report)).contains(
+        "**1 thing left to do, 1 to check. Requests could not be seen.**"))
   }
 
   @Test("a fixed setting needs no advice")
@@ -209,6 +212,13 @@ struct ShortAnswerTests {
     var (report, click) = (Self.report(), Self.open())
     (click.reason, click.isCertain, click.request) = (.unnamed, false, nil)
     report.retriedClicks = [click]
+    // A check mark needs an access log.
+    #expect(
+      ShortAnswerText.render(Diagnosis(report)).hasPrefix(
+        "● Nothing went wrong in these logs. Requests could not be seen.\n"))
+    var access = report.nodes[0].logs[0]
+    access.log = LogKind.access.name
+    report.nodes[0].logs.append(access)
     #expect(ShortAnswerText.render(Diagnosis(report)).hasPrefix("✓"))
     #expect(
       ShortAnswerText.render(Diagnosis(report).about("10.0.3.5:8080")).hasPrefix(

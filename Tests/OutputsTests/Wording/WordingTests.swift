@@ -34,8 +34,11 @@ struct WordingTests {
     #expect(entries.count > 150)
     for (name, text) in entries {
       #expect(!text.en.isEmpty && !text.zh.isEmpty, "\(name)")
+      // After a list of names, English counts the rest and Chinese counts all.
+      let english =
+        text.zh.contains("等 {all} 个") ? text.en.replacing("{rest", with: "{all") : text.en
       #expect(
-        placeholders(text.en) == placeholders(text.zh) || Self.uneven.contains(name), "\(name)")
+        placeholders(english) == placeholders(text.zh) || Self.uneven.contains(name), "\(name)")
       #expect(text.en.utf8.allSatisfy { $0 != 0x0A }, "\(name)")
     }
   }
