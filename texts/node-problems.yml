@@ -294,6 +294,7 @@ missedByPeers:
       zh: '请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。'
   many: cutOff
   manyAdvice: cutOff
+  afterwards: {en: 'Find out whether {nodes} was down, paused or cut off; its own logs show which.', zh: '请查明 {nodes} 是停机、停顿还是网络中断；可查看其日志来判断。'}
 unreachable:
   title:
     en: '{nodes} could not reach {peers}'
@@ -305,6 +306,7 @@ unreachable:
   advice:
     - en: 'Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.'
       zh: '请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。'
+  afterwards: {en: 'Find out why {nodes} could not reach {peers}; their logs show which side was at fault.', zh: '请查明 {nodes} 为何连不上 {peers}；可查看这些节点的日志来判断问题在哪一侧。'}
 pausedOrRestarted:
   title:
     en: '{nodes} was paused or restarted'
@@ -833,7 +835,7 @@ cutOffOrSlow:
   manyAdvice: pausedOrUnreached
   afterwards:
     en: 'Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.'
-    zh: '请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。'
+    zh: '请查明是 {nodes} 的网络故障还是其主机过载；可查看其 {detail} 来判断。'
 pausedOrUnreached:
   title:
     en: '{nodes} was paused, or nobody reached it'

@@ -266,7 +266,7 @@ WordingVerdict:
   hidesTasks: {en: 'No task in this selection, but the filter hides {count} open {count|task|tasks}.', zh: '所选范围内没有待办事项，但筛选条件隐藏了 {count} 项。'}
   hiddenTasks: {en: 'That hides {count} open {count|task|tasks}.', zh: '因此隐藏了 {count} 项待办事项。'}
   listsUnseen: {en: 'These logs show no fault, but they cannot show wrong lists.', zh: '这些日志中没有故障，但它们无法显示列表是否有误。'}
-  requestsUnseen: {en: 'Requests could not be seen.', zh: '无法看到请求。'}
+  requestsUnseen: {en: 'Requests could not be seen.', zh: '日志中看不到请求记录。'}
 
 # The title and summary of an incident. Most entries are clauses, which get their full stop later.
 WordingSummary:
@@ -306,7 +306,7 @@ WordingSummary:
   caughtUp: {en: '{nodes} caught up at {end}', zh: '{nodes} 于 {end} 生效'}
   listedUntil: {en: 'The wrong listing ended at {end}', zh: '这一状态于 {end} 结束'}
   listedUntilGone: {en: 'It stayed listed until it was removed at {end}', zh: '直到 {end} 实例被移除，残留才消除'}
-  afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
+  afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，比故障排除晚 {time}'}
   raftPort: {en: 'Nacos sends offline states through that port (Raft)', zh: '下线状态经该 Raft 端口同步'}
   otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}
   notHeartbeats: {en: 'Heartbeats were not the cause', zh: '与心跳无关'}
@@ -388,10 +388,11 @@ WordingSummary:
   butThen: {en: 'But {what}', zh: '但 {what}'}
   thenNext: {en: 'Then {step}.', zh: '然后，{step}。'}
   noHarm: {en: 'The logs show no effect on instances', zh: '日志未显示有实例受到影响'}
-  downtimes: {en: 'Each node was away in turn: {times}', zh: '各节点依次停止服务：{times}'}
+  downtimes: {en: 'Away in turn: {times}', zh: '依次停止服务：{times}'}
   hostDisconnected: {en: 'the client on {host} disconnected', zh: '{host} 上的客户端断开了连接'}
   hostSilent: {en: 'heartbeats from {host} had stopped', zh: '{host} 的心跳已停止'}
   hostVanished: {en: '{host} or a process on it stopped', zh: '{host} 或其上的进程已停止'}
+  othersFailedBecause: {en: 'Others failed because {cause}', zh: '其余调用的失败原因：{cause}'}
 
 # What an operation did, by its kind.
 enum WordingDone:
@@ -1713,15 +1714,15 @@ WordingFate:
   running: {en: '{count} running instances', zh: '{count} 个运行中的实例'}
   services: {en: '{count} services', zh: '{count} 个服务'}
   ofService: {en: '{who} of {name}', zh: '{name} 的 {who}'}
-  wereStale: {en: '{who} stayed listed {nodes}{time}', zh: '{who}仍残留{nodes}{time}'}
+  wereStale: {en: '{who} stayed listed {nodes}{time}', zh: '{who}曾残留{nodes}{time}'}
   areStale: {en: '{who} are still listed {nodes}{time}', zh: '{who}目前仍残留{nodes}{time}'}
-  wasStale: {en: '{who} stayed listed {nodes}{time} after its offline or stop', zh: '{who}下线或停止后仍残留{nodes}{time}'}
+  wasStale: {en: '{who} stayed listed {nodes}{time} after its offline or stop', zh: '{who}下线或停止后曾残留{nodes}{time}'}
   isStale: {en: '{who} is stopped or offline, but still listed {nodes}{time}', zh: '{who}已停止或下线，目前仍残留{nodes}{time}'}
   wereMissing: {en: '{who} were missing {nodes}{time}', zh: '{who}{nodes}缺失{time}'}
   areMissing: {en: '{who} are missing {nodes}{time}', zh: '{who}目前{nodes}缺失{time}'}
   wasMissing: {en: '{who} was running, but missing {nodes}{time}', zh: '{who}仍在运行，却{nodes}缺失{time}'}
   isMissing: {en: '{who} is running, but missing {nodes}{time}', zh: '{who}正在运行，却{nodes}缺失{time}'}
-  wereEmpty: {en: '{who} had no healthy instance {nodes}{time}', zh: '{who}曾{nodes}无可用实例{time}'}
+  wereEmpty: {en: '{who} had no healthy instance {nodes}{time}', zh: '{who}一度{nodes}无可用实例{time}'}
   areEmpty: {en: '{who} {who|has|have} no healthy instance {nodes}{time}', zh: '{who}目前{nodes}无可用实例{time}'}
   lasting: {en: ' {time}', zh: '，{time}'}
   since: {en: ' (since {time})', zh: '（自 {time} 起）'}

@@ -162,12 +162,14 @@ followUp: Message(generated: Bilingual("Find out whether the network of {nodes} 
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.", "发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。")),
 advice: [Message(generated: Bilingual("Check that {nodes} runs and that the other nodes reach it, and add its logs.", "请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
+followUp: Message(generated: Bilingual("Find out whether {nodes} was down, paused or cut off; its own logs show which.", "请查明 {nodes} 是停机、停顿还是网络中断；可查看其日志来判断。"), ["nodes": nodes.message]))
     case .`unreachable`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message]),
 text: Message(generated: Bilingual("For {time} its member reports to them failed. They were down or overloaded, their port {port} was blocked, or {nodes} was cut off. Only their logs show which.", "{time} 内它发往这些节点的成员上报失败。可能是它们已停止或过载、它们的 {port} 端口不通，或 {nodes} 的网络中断。只有它们的日志能说明是哪一种。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.", "请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。"), ["nodes": nodes.message, "port": port.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message]),
+followUp: Message(generated: Bilingual("Find out why {nodes} could not reach {peers}; their logs show which side was at fault.", "请查明 {nodes} 为何连不上 {peers}；可查看这些节点的日志来判断问题在哪一侧。"), ["nodes": nodes.message, "peers": peers.message]))
     case .`pausedOrRestarted`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused or restarted", "{nodes} 曾停顿或重启"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} wrote no logs for {time} and then continued. Its nacos.log would show whether it started again.", "{nodes} 在 {time} 内没有写日志，之后恢复。它是否重新启动过，要看它的 nacos.log。"), ["nodes": nodes.message, "time": time.message]),
@@ -412,19 +414,19 @@ title: Message(generated: Bilingual("The network of {nodes} was unreliable, or t
 text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Its {detail} decides: a slow node writes its regular lines late.", "{time} 内请求反复失败，其间也有成功。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。"), ["detail": detail.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or measure its connection (mtr) and the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或测量其连接质量（mtr）和主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("The network of {nodes} is unreliable, or the node is slow", "{nodes} 的网络不稳定，或节点响应缓慢"), ["nodes": nodes.message]),
-followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。"), ["detail": detail.message, "nodes": nodes.message]))
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；可查看其 {detail} 来判断。"), ["detail": detail.message, "nodes": nodes.message]))
     case .`cutOffOrSlow`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was cut off from {others}, or was too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} the requests between them failed. Its {detail} decides: a slow node writes its regular lines late.", "{time} 内它们之间的请求失败。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。"), ["detail": detail.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or is too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]),
-followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。"), ["detail": detail.message, "nodes": nodes.message]))
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；可查看其 {detail} 来判断。"), ["detail": detail.message, "nodes": nodes.message]))
     case .`pausedOrUnreached`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused, or nobody reached it", "{nodes} 曾暂停运行，或无法被访问"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} did not answer the other nodes. Its {detail} decides: a node that runs keeps writing its regular lines.", "{time} 内 {nodes} 没有应答其他节点。其 {detail} 可以判定：运行中的节点会持续写出定时日志。"), ["detail": detail.message, "nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} does not run, or nobody reaches it", "{nodes} 没有运行，或无法被访问"), ["nodes": nodes.message]),
-followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；它的 {detail} 可以区分。"), ["detail": detail.message, "nodes": nodes.message]))
+followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed or its host was overloaded; its {detail} would show which.", "请查明是 {nodes} 的网络故障还是其主机过载；可查看其 {detail} 来判断。"), ["detail": detail.message, "nodes": nodes.message]))
     case .`oneWayOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. Its alipay-jraft.log decides whether all its ports were blocked, or only {port}.", "{time} 内发往 {nodes} 的请求失败，它发出的请求正常。其 alipay-jraft.log 可以判定是所有端口不通，还是只有 {port}。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),

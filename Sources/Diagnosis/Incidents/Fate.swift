@@ -19,7 +19,7 @@ package struct Fate {
   package let durationsMs: [Int64]?
   /// Since when they have been wrong; nil if it is over, or began at different times.
   package let since: Int64?
-  /// True if a node was right again in between.
+  /// True if the nodes were right about each instance in between.
   package let isIntermittent: Bool
 
   /// Times count as alike if they differ by less than Nacos needs to repair a list.
@@ -44,8 +44,9 @@ package struct Fate {
       place = common.isEmpty ? .some(own.nodes) : .each(own.nodes)
     }
     durationsMs = areAlike ? times : nil
-    isIntermittent = own.times.contains { $0.rowCount > 1 }
-    since = areAlike && !own.isOver && !isIntermittent ? own.interval.from : nil
+    isIntermittent = own.times.allSatisfy { $0.rowCount > 1 }
+    let isUnbroken = own.times.allSatisfy { $0.rowCount == 1 }
+    since = areAlike && isUnbroken && !own.isOver ? own.interval.from : nil
   }
 }
 

@@ -69,12 +69,4 @@ extension Incident {
     return findings.borrowed.contains { $0.calls?.service == name }
   }
 
-  /// The time of the incident in every output: that of its fault, its wrong listings and its failed calls.
-  ///
-  /// `interval` also covers the requests that it spoiled and the errors that outlast it.
-  package var period: Facts.Interval {
-    guard isOver, !nodeProblems.isEmpty else { return Facts.Interval(from: start, to: interval.to) }
-    let parts = nodeProblems.map(\.interval) + callFindings.map(\.interval) + [harm.interval]
-    return Facts.Interval(from: start, to: Facts.Interval(around: parts).to)
-  }
 }

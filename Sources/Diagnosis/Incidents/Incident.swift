@@ -26,6 +26,10 @@ package struct Incident {
   package var number: Int?
   /// From the start of the cause to the last consequence that the logs show.
   package var interval = Facts.Interval()
+  /// Its time in every output: that of its fault, its wrong listings and its failed calls.
+  ///
+  /// `interval` also covers the requests that it spoiled and the errors that outlast it.
+  package internal(set) var period = Facts.Interval()
   /// See `IncidentBuilder.severity`.
   package internal(set) var severity = Severity.notice
   /// Whether the cause and its consequences have ended; there may still be something to check.

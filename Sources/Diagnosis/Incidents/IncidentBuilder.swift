@@ -72,6 +72,7 @@ package struct IncidentBuilder {
     incident.tasks = taskIndices(of: incident).map { tasks[$0] }
     incident.isOver = incident.nodeProblems.allSatisfy(\.isOver) && incident.openTasks.isEmpty
     incident.interval = interval(of: incident)
+    incident.period = period(of: incident)
     incident.severity = severity(of: incident)
     incident.maintenance = Maintenance(incident.nodeProblems, scope)
     return incident
@@ -182,6 +183,17 @@ package struct IncidentBuilder {
     if hasEmptyService, faults.isEmpty { return .emptyService }
     guard incident.findings.first?.isLoggedError == true else { return .other }
     return faults.allSatisfy(\.isLoggedError) ? .loggedError : .other
+  }
+
+  private func period(of incident: Incident) -> Facts.Interval {
+    var period = Facts.Interval(from: incident.start, to: incident.interval.to)
+    if !incident.isOver {
+      period.to = scope.shutdown ?? scope.span.to ?? period.to
+    } else if !incident.nodeProblems.isEmpty {
+      let parts = incident.nodeProblems.map(\.interval) + incident.callFindings.map(\.interval)
+      period.to = Facts.Interval(around: parts + [incident.harm.interval]).to
+    }
+    return period
   }
 
   private func interval(of incident: Incident) -> Facts.Interval {

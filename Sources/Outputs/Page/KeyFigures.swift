@@ -7,7 +7,7 @@ struct KeyFigures: SectionBuilder {
   /// The time of an incident, up to the end of the logs if it is not over; nil if the logs have no times.
   func period(of incident: Incident) -> ClosedRange<Int64>? {
     guard let from = incident.period.from, clock.isKnown(from) else { return nil }
-    return from...max(from, (incident.isOver ? incident.period.to : facts.span.to) ?? from)
+    return from...max(from, incident.period.to ?? from)
   }
 
   /// The failed calls, duration, services and nodes of all incidents; time in which several overlap counts once.

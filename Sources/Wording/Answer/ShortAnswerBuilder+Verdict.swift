@@ -70,7 +70,9 @@ extension ShortAnswerBuilder {
     guard isHistory else { return nil }
     let count = wording.incidents.count
     guard count > 0 else {
-      guard verdict.state != .well, QuietVerdict(wording).verdict.state == .well else { return nil }
+      guard verdict.state != .well, facts.hiddenTaskCount == 0,
+        QuietVerdict(wording).verdict.state == .well
+      else { return nil }
       return .noIncident
     }
     let open = wording.incidents.filter { !$0.isOver }

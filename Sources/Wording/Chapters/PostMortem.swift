@@ -29,7 +29,7 @@ package struct PostMortem {
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
     let opening = [.heading(title, level: 1), .paragraph(header)] + caveats + openTasks
-    let ending = askedFindings + risks + routineEvents + closing
+    let ending = askedFindings + risks + pastEvents
     var freeLines = Self.maxLines
     if !hasSeveralIncidents { freeLines -= MarkdownReport.lineCount(opening + ending) }
     // Below the open tasks, the table needs a heading of its own.
@@ -147,6 +147,13 @@ package struct PostMortem {
   }
 
   // MARK: ending
+
+  /// The routine events and the closing sentences, which below the open tasks need a heading of their own.
+  private var pastEvents: [DocumentBlock] {
+    let events = routineEvents
+    guard !wording.tasks.isEmpty, !events.isEmpty else { return events + closing }
+    return [.heading(words(WordingPage.happened), level: 2)] + events + closing
+  }
 
   /// The most important events of logs without an incident, such as successful operations.
   package var routineEvents: [DocumentBlock] {

@@ -118,9 +118,11 @@ struct IncidentCause: IncidentPart {
   private func item(_ label: @escaping Label, _ finding: Facts.Finding) -> Item {
     let limit = finding.isLoggedError || finding.isAboutCalls ? .max : Self.maxSentences
     let text = StatementBuilder(wording).sentences(.explanation, of: finding).prefix(limit)
+    let title = Statement(
+      .explanation, wording.localized(finding.title), topic: .sentence(of: finding.title, 0))
     return Item(
-      label: label, certainty: finding.certaintyAsCause,
-      statements: [explain(wording.localized(finding.title))] + text, evidence: finding.evidence)
+      label: label, certainty: finding.certaintyAsCause, statements: [title] + text,
+      evidence: finding.evidence)
   }
 
   // MARK: mechanisms

@@ -136,6 +136,9 @@ extension IncidentSummaryBuilder {
     {
       return words(WordingHarm.lastEnded(time: time))
     }
+    if !wording.rows(of: lag.operation.subject).allSatisfy(\.isOver) {
+      return say(isLive ? .listedAgainNow : .listedAgain)
+    }
     let until = time(end) ?? "–"
     let node = lag.longestListing?.node
     let history = facts.instanceHistories(of: incident).first?.nodes.first { $0.node == node }

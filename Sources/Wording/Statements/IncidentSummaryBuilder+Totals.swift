@@ -27,6 +27,10 @@ extension IncidentSummaryBuilder {
     if draft.statements.isEmpty {
       draft.add(.cause, incident.mainFinding.map { cause($0) } ?? causeOfListings)
     }
+    // The chapter explains this finding, and need not name it again.
+    if let main = incident.mainFinding, main.isStanding, !draft.statements.isEmpty {
+      draft.statements[0].topic = .sentence(of: main.title, 0)
+    }
     draft.statements += harmWording.statements(on: incident.harm, in: incident)
     return draft
   }

@@ -126,7 +126,7 @@ struct IncidentSummaryBuilder {
           say(rest.isEmpty ? .allFailedBecause(cause: clause) : .someFailedBecause(cause: clause)))
       }
       if let other = rest.max(by: { $0.count < $1.count }).flatMap(mainCause) {
-        sentences.append(say(.someFailedBecause(cause: other.clause)))
+        sentences.append(say(.othersFailedBecause(cause: other.clause)))
       }
     }
     return sentences.map { Statement(on: .calls, $0) }

@@ -2,6 +2,7 @@ import Primitives
 import Pipeline
 import Analysis
 import Arguments
+import Diagnosis
 import Glibc
 
 /// `nacoscope events SOURCE…`: every event in order, as JSON lines, CSV or an SQLite file.
@@ -26,6 +27,11 @@ enum EventsCommand {
     }
     guard processEnvironment.signal() == 0 else { return .interrupted }
     try UsageError.check(outcome.report, options)
+    if outcome.report.hasReadNothing, let file = events.file, file.hasContent {
+      AnalyzeCommand.printInputProblems(outcome.report, options, processEnvironment)
+      processEnvironment.printMessage(RunWords.leftUnchanged(file: file.path))
+      return .incomplete
+    }
     let isWritten = writing.finish(outcome)
     AnalyzeCommand.printInputProblems(outcome.report, options, processEnvironment)
     if options.verbosity != .quiet {

@@ -76,7 +76,7 @@ struct ShortAnswerTests {
         ● Nothing to do now. 1 incident, over since 06:10:59. Requests could not be seen. \
         3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00) \
         Cause: rolling restart: 2 of 3 nodes done (06:09:39 – 06:10:59). The logs show no effect on instances. \
-        Each node was away in turn: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59). \
+        Away in turn: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59). \
         Deploys are safe again from 06:14:19. \
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
         """)

@@ -550,7 +550,7 @@ patterns:
       group: table-missing
       title: {en: 'the table {name} is missing in the database', zh: '数据库中缺少表 {name}'}
       cause: {en: 'The schema was not imported, or is that of an older version: Nacos does not add tables by itself.', zh: '没有导入建表脚本，或导入的是旧版本的脚本：Nacos 不会自动补建表。'}
-      remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/{setting:mysql-schema all}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin), then start the node again; into an empty database import the whole file. If the table is there, check that the URL names that database and schema. {if application}A table that is not in those files belongs to your application.{/}', zh: '按所装版本的建表脚本（MySQL：conf/{setting:mysql-schema all}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。若表已存在，确认 URL 指向的库和 schema 正确。{if application}脚本中没有的表属于应用自身。{/}'}
+      remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/{setting:mysql-schema all}; Derby: conf/{setting:derby-schema}), then start the node again. Other databases have that file in their plugin; into an empty database import the whole file. If the table is there, check that the URL names that database and schema. {if application}A table that is not in those files belongs to your application.{/}', zh: '按所装版本的建表脚本（MySQL：conf/{setting:mysql-schema all}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。若表已存在，确认 URL 指向的库和 schema 正确。{if application}脚本中没有的表属于应用自身。{/}'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13952
     source: {class: 'MySQL, Derby, PostgreSQL', versions: 'all', basis: log}

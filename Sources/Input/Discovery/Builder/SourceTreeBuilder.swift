@@ -210,10 +210,13 @@ struct SourceTreeBuilder: Sendable {
     // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
     let isSaved = isAlone && normalizer != nil && LogKind.of(fileName: path.text) == .unknown
     let name = file.isNamedLog && !isSaved ? nodeName(root) : DiscoveredNode.nameless
+    let resolved = SystemCalls.resolved(root) ?? root
+    // The access logs in a folder of their own belong to the node above it.
+    let nodeDirectory = base == "access" ? resolved.parent : resolved
     let isTaken = addExplicitFile(
       isStandardInput ? file : file.shown(as: "\(base)/\(path.lastComponent.text)"),
       sourceName: path.text,
-      node.map(NodeKey.named) ?? .root(SystemCalls.resolved(root) ?? root),
+      node.map(NodeKey.named) ?? .root(nodeDirectory),
       CollectedNodeFiles(name: node ?? file.captionedNode ?? name, isNamed: node != nil))
     if isTaken { tree.directories.insert(root) }
   }
