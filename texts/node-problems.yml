@@ -147,8 +147,8 @@ raftPortOrCut:
 portPartlyRecovered:
   title: {en: 'Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered', zh: '{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}
   text:
-    en: 'For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.'
-    zh: '{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。'
+    en: 'For {time} {nodes} missed Raft messages, which carry offline and online states. Some get through again, so the port may be open by now, but Raft groups were still stuck when the logs end.'
+    zh: '{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。部分消息已能送达，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。'
   advice:
     - {en: 'Check that port {port} is open between all nodes, and restart {nodes} if it still does not catch up.', zh: '请确认 {port} 端口在所有节点之间已放通，若 {nodes} 仍未恢复则将其重启。'}
   many: {en: 'Raft port {port} of {count} nodes was closed, and they have only partly recovered', zh: '{count} 个节点的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}

@@ -102,6 +102,7 @@ WordingDelay:
     zh: '有 {count} 个请求，部分节点的日志无法说明其生效时间。'
   bounds: {en: '≥ marks a lower bound: the logs do not show the exact time.', zh: '≥ 表示下限：日志没有给出确切时间。'}
   never: {en: 'never', zh: '未到达'}
+  forwarded: {en: '{asked} via {node}', zh: '{asked} 经 {node}'}
   lacked: {en: 'still missing after {time}', zh: '{time}后仍未到达'}
   lateLine:
     en: 'The {change} of {instance} at {at} reached {node} after {time}'

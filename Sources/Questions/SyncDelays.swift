@@ -16,6 +16,8 @@ package struct SyncDelays {
     /// When the change was made, and on which node if a line shows that.
     package let at: Int64
     package let origin: InputText?
+    /// The node that received the request, if it forwarded that to `origin`.
+    package fileprivate(set) var forwarder: InputText?
     package let node: InputText
     /// The least that the delay can have been; for a change that never arrived, the time for which the node lacked it.
     package fileprivate(set) var milliseconds: Int64
@@ -229,6 +231,7 @@ extension SyncDelays.Delay {
     self.at = at
     subject = operation.subject
     origin = (operation.executedAt ?? operation.requestedAt)?.node
+    if operation.requestedAt?.node != origin { forwarder = operation.requestedAt?.node }
     node = effect.node
     cause = effect.lag?.cause ?? row?.cause
     mechanism = row?.mechanism

@@ -87,7 +87,7 @@ advice: [Message(generated: Bilingual("Test the ports of {nodes} from another no
 followUp: Message(generated: Bilingual("Find out whether the network of {nodes} failed, or a firewall closed only port {port}.", "请查明是 {nodes} 的网络中断，还是防火墙只阻断了 {port} 端口。"), ["nodes": nodes.message, "port": port.message]))
     case .`portPartlyRecovered`: return ProblemTexts(
 title: Message(generated: Bilingual("Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered", "{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复"), ["nodes": nodes.message, "port": port.message]),
-text: Message(generated: Bilingual("For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.", "{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} missed Raft messages, which carry offline and online states. Some get through again, so the port may be open by now, but Raft groups were still stuck when the logs end.", "{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。部分消息已能送达，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check that port {port} is open between all nodes, and restart {nodes} if it still does not catch up.", "请确认 {port} 端口在所有节点之间已放通，若 {nodes} 仍未恢复则将其重启。"), ["nodes": nodes.message, "port": port.message])])
     case .`paused`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused", "{nodes} 暂时无响应"), ["nodes": nodes.message]),

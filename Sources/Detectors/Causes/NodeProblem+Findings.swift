@@ -90,6 +90,14 @@ extension NodeProblemFinder {
         ? cause(ofApplicationError: finding, among: all) : nil
     }
     if let index = problems.shortage(shownBy: finding) { return index }
+    // While the heap is full, the restart that it needs is one task.
+    if finding.logged?.resource == .memory,
+      let index = all.lastIndex(where: {
+        $0.kind == .heapFull && !$0.isOver && $0.nodes == finding.affected && $0.overlaps(finding)
+      })
+    {
+      return index
+    }
     let needs = finding.needs.filter { !$0.isLingering }
     // Errors are triaged without the pods, so the peers' errors about a pod without logs are left.
     if finding.logged?.suppressionConditions.contains(.disturbed) == true,

@@ -84,7 +84,8 @@ extension NodeProblemFinder {
       // These have a problem of their own, if they last.
       guard signs[.isMissed] != true, signs[.isOutsideGroup] != true else { continue }
       one.port = Int(own[0].measured[.port] ?? 0)
-      one.isPartlyRecovered = !one.isOver && Self.hasRecoveredGroup(own)
+      one.isPartlyRecovered =
+        !one.isOver && (Self.hasRecoveredGroup(own) || isHeardAgain(node, during: one, own))
       if one.isOver {
         let reconnect = firstReconnect(of: node, during: one)
         one.repairedAt = [Self.firstRecovery(in: own), reconnect?.at].compactMap(\.self).min()
@@ -180,6 +181,21 @@ extension NodeProblemFinder {
     let open = findings.borrowed.filter { $0.healed != true }
     return findings.borrowed.contains { one in
       one.healed == true && open.allSatisfy { $0.key != one.key && $0.began < one.ended }
+    }
+  }
+
+  /// True if a peer that the node's requests failed to reach has since refused a pre-vote, and none failed after that.
+  ///
+  /// A refusal alone shows nothing, because a port may be closed only for the connections to the node.
+  private func isHeardAgain(_ node: NodeID, during problem: NodeProblem, _ findings: [Finding])
+    -> Bool
+  {
+    // The only line of a peer in such a finding is its last refusal.
+    findings.flatMap(\.evidence).contains { refusal in
+      guard refusal.node != node, problem.period.contains(refusal.at) else { return false }
+      let direction = Direction(from: node, to: refusal.node)
+      return cluster.raftFails(direction, in: problem.began...refusal.at)
+        && !cluster.raftFails(direction, in: refusal.at...problem.period.upperBound)
     }
   }
 

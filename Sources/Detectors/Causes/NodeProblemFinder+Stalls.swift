@@ -125,6 +125,29 @@ extension NodeProblemFinder {
     append(concluded(one, from: signs, likeliest: .cpu))
   }
 
+  /// Makes the unexplained trouble with which a full heap ends a part of it, if the node logged an OutOfMemoryError.
+  ///
+  /// That error kills threads for good, so a node can stay broken although its collections and timers recover.
+  mutating func extendFullHeaps() {
+    for index in found.indices.reversed() {
+      let sequel = found[index]
+      guard sequel.cause == nil, sequel.signs[.hasFullHeap] == true,
+        let heap = found[..<index].lastIndex(where: {
+          $0.cause == .heapFull && $0.nodes == sequel.nodes && $0.began <= sequel.began
+            && sequel.began - $0.ended <= $0.tolerance.detection
+        })
+      else { continue }
+      let (from, node) = (found[heap].began, sequel.nodes[0])
+      guard
+        !cluster.state(of: node).started.contains(where: { from < $0.at && $0.at < sequel.ended })
+      else { continue }
+      found[heap].ended = max(found[heap].ended, sequel.ended)
+      found[heap].isOver = found[heap].isOver && sequel.isOver
+      found[heap].evidence += sequel.evidence
+      found.remove(at: index)
+    }
+  }
+
   private func collections(on node: NodeID, in period: ClosedRange<Instant>)
     -> ArraySlice<GarbageCollection>
   {

@@ -58,6 +58,7 @@ package struct NodeProblemFinder {
     all.addShortages(of: [.files, .lookup, .disk], findings)
     all.addLostMajorities()
     all.addMemberLosses()
+    all.extendFullHeaps()
     all.addShortages(of: [.database], findings)
     all.addClientLosses()
     all.addMassReconnects(findings)

@@ -29,9 +29,15 @@ package struct DelayWording: SectionBuilder {
     }
     return [
       time, clock.second(delay.at), words(delay.change), wording.instanceCell(delay.subject),
-      delay.origin.map { words($0) } ?? "–", words(delay.node),
+      origin(of: delay), words(delay.node),
       reasons.joined(separator: words.itemSemicolon),
     ]
+  }
+
+  private func origin(of delay: SyncDelays.Delay) -> RichText {
+    guard let origin = delay.origin else { return "–" }
+    return delay.forwarder.map { words(WordingDelay.forwarded(asked: $0, node: origin)) }
+      ?? words(origin)
   }
 
   /// The number of the incident that the delay belongs to.

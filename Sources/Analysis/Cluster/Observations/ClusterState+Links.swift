@@ -57,11 +57,26 @@ extension ClusterState {
       ? .works : .unknown
   }
 
+  /// True if a Raft request failed before either end was shut down.
+  package func raftFails(_ direction: Direction, in period: ClosedRange<Instant>) -> Bool {
+    beforeShutdown(of: direction, period).map {
+      !observations.raftLinks[direction].outages(in: $0).isEmpty
+    } ?? false
+  }
+
+  /// The part of a period before the final shutdown of either end, after which failures say nothing about the link.
+  private func beforeShutdown(of direction: Direction, _ period: ClosedRange<Instant>)
+    -> ClosedRange<Instant>?
+  {
+    // The shutdown hooks run in parallel, so a port can close before the stop is logged.
+    let end = [direction.from, direction.to].compactMap { lastStop(of: $0)?.at }
+      .reduce(period.upperBound) { min($0, $1 - Tolerance.sameMoment) }
+    return end < period.lowerBound ? nil : period.lowerBound...end
+  }
+
   /// Raft logs no success, so it counts as working while both ends have a leader and complain of nothing.
   package func raftState(_ direction: Direction, in period: ClosedRange<Instant>) -> LinkState {
-    func fails(_ direction: Direction) -> Bool {
-      !observations.raftLinks[direction].outages(in: period).isEmpty
-    }
+    func fails(_ direction: Direction) -> Bool { raftFails(direction, in: period) }
     if fails(direction) { return worksSometimes(direction, in: period) ? .worksSometimes : .fails }
     let isQuiet = [direction.from, direction.to].allSatisfy {
       wouldShowFailures(in: .alipayJraft, on: $0, period)
@@ -76,9 +91,10 @@ extension ClusterState {
     nodes.flatMap { from in
       nodes.filter { $0 != from }.map { to in
         let direction = Direction(from: from, to: to)
+        let running = beforeShutdown(of: direction, period)
         return LinkReach(
-          direction: direction, distro: distroState(direction, in: period),
-          raft: raftState(direction, in: period))
+          direction: direction, distro: running.map { distroState(direction, in: $0) } ?? .unknown,
+          raft: running.map { raftState(direction, in: $0) } ?? .unknown)
       }
     }
   }

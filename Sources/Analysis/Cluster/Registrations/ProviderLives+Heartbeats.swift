@@ -116,8 +116,13 @@ extension ProviderLives {
       life.enter(
         isCutOff ? .vanished : silence.lastBeat == nil ? .unknown : .silent, at: since,
         during.first?.citation)
+      // A node that struggles can lose heartbeats at any time, and does not log those that it never answers.
+      let mayBeUnheard = clientFaults.borrowed.contains {
+        ($0.kind == .heapFull || $0.kind == .slow) && $0.lasts(at: since)
+      }
       // An instance can set its own timeouts, so only a node's removal shows that they are over.
-      if let beat = silence.lastBeat, !isCutOff, cluster.coverage.showsAllRequests(at: beat),
+      if let beat = silence.lastBeat, !isCutOff, !mayBeUnheard,
+        cluster.coverage.showsAllRequests(at: beat),
         let removal = during.first(where: { $0.kind == .removed }),
         case let expiry = max(beat + Tolerance.beatExpiry, removal.at), expiry <= moment
       {
