@@ -32,7 +32,10 @@ struct NodeProblemWording {
     // The task also says what the problem breaks elsewhere, with its bug and its repair.
     for malfunction in details.malfunctions {
       let consequence = WordingBug.consequence(what: malfunction.title).message
-      let parts = [malfunction.repair, consequence, malfunction.bug?.sentence].compactMap(\.self)
+      // The advice for a full heap has the restart already.
+      let isRepaired = problem.kind == .heapFull && !details.isLedByMalfunction
+      let repair = isRepaired ? nil : malfunction.repair
+      let parts = [repair, consequence, malfunction.bug?.sentence].compactMap(\.self)
       texts.advice =
         details.isLedByMalfunction
         ? [parts.paragraph] + texts.advice : texts.advice.continued(by: parts)
