@@ -118,7 +118,7 @@ def until_shows_nothing_later(context: Context, directory: Path) -> Verdict:
 
 def since_before_the_logs_changes_nothing(context: Context, directory: Path) -> Verdict:
     _, text = _run(context, context.capture("production/2.5.1/healthy"), "--brief", "--since", "2h")
-    return "not complete" not in text, text
+    return text.startswith("✓") and "not complete" not in text, text
 
 
 def mask_covers_directory_names(context: Context, directory: Path) -> Verdict:

@@ -136,7 +136,7 @@ class Recording:
         self._expect(self._answer("after-rollout", (0,)), says, ["start nacos-", "what deleted"])
 
     def second_connection(self) -> None:
-        says = [r"10\.200\.0\.24", "because nacos-0 was", "nacos-1 was killed"]
+        says = [r"10\.200\.0\.24", "Cause: nacos-0 was down", "nacos-1 was killed"]
         never = ["start nacos-", "applied the change", "(Raise the memory limit.*){2}"]
         self._expect(self._answer("after-delete-and-kill", (1, 2)), says, never)
 

@@ -20,7 +20,7 @@ class Bug(NamedTuple):
 
 
 BUGS = {
-    "#4510": Bug("1.4.1", "stays responsible"),
+    "#4510": Bug("1.4.1", "does not answer, but its peers still forward"),
     "#8099": Bug("2.1.1", "late, behind the retries to node3"),
     "#10056": Bug("2.3.0", routine_from="2.1.2"),
     "#10406": Bug("2.3.0"),
@@ -38,7 +38,7 @@ class Statements(NamedTuple):
 
 STATEMENTS = {
     ("1.4.0/dead-node", "node_dies"): Statements(
-        says=("13 services cannot register",),
+        says=("forward the requests of 13 services to it", "cannot register or go offline"),
         never=("node1 still list", "may still get calls", "still online on node1"),
     ),
     ("1.4.0/dead-node", END): Statements(never=("earlier logs are gone",)),

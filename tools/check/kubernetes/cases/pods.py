@@ -11,7 +11,7 @@ from ..recording import HEALTHY, INCIDENT, INCIDENT_ANSWER, INSTANCE, ZONE, Repl
 from ..standin import INIT_CONTAINER, SIDECAR, Nacos, pod_spec
 
 FAILED_START = ROOT / "Tests/accuracy/field/starts-and-stops/public-key-retrieval-is-not-allowed/in/logs/nacos.log"
-ALL_CLEAR = "Nothing went wrong", "Nothing to do", "All nodes were healthy"
+ALL_CLEAR = "Nothing went wrong", "Nothing to do", "All nodes were healthy", "show no fault"
 PAUSE = "pause of the Nacos process", "without a restart"
 # After the kill in `node-crash`, node1 is up again in 84 s.
 RECOVERY_SECONDS = 95
