@@ -733,8 +733,8 @@ references: [])
 summary: Bilingual("A member that does not answer stays responsible", "无应答的成员仍是责任节点"),
 variants: ["", "slow"],
 words: ["": RuleWords(
-title: Bilingual("{member} {ended|did|does} not answer, but its peers still {ended|forwarded|forward} the requests of {services} {services|service|services} to it", "{member} 无应答，其他节点却仍把 {services} 个服务的请求转发给它"),
-text: Bilingual("Instances of these services {ended|could not|cannot} register or go offline, among them {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.", "这些服务的实例无法注册或下线，其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。"),
+title: Bilingual("{member} {ended|did|does} not answer, but its peers still {ended|forwarded|forward} to it, so {services} {services|service|services} {ended|could not|cannot} register or go offline", "{member} 无应答，其他节点却仍向它转发请求，{services} 个服务的实例无法注册或下线"),
+text: Bilingual("Among them are {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.", "其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。"),
 advice: [Bilingual("Restart {member}, or remove it from conf/cluster.conf on the other nodes.", "请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),
 "slow": RuleWords(
 title: Bilingual("{member} {ended|was|is} slow: {count} requests that were forwarded to it failed, while others succeeded", "{member} 响应缓慢：转发给它的请求有 {count} 个失败，其余成功"),

@@ -50,11 +50,11 @@ owner-unreachable:
   says:
     main:
       title:
-        en: '{member} {ended|did|does} not answer, but its peers still {ended|forwarded|forward} the requests of {services} {services|service|services} to it'
-        zh: '{member} 无应答，其他节点却仍把 {services} 个服务的请求转发给它'
+        en: '{member} {ended|did|does} not answer, but its peers still {ended|forwarded|forward} to it, so {services} {services|service|services} {ended|could not|cannot} register or go offline'
+        zh: '{member} 无应答，其他节点却仍向它转发请求，{services} 个服务的实例无法注册或下线'
       text:
-        en: 'Instances of these services {ended|could not|cannot} register or go offline, among them {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.'
-        zh: '这些服务的实例无法注册或下线，其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。'
+        en: 'Among them are {detail}. {affected} counted it as healthy, and Nacos should drop such a member after four failed reports.'
+        zh: '其中包括 {detail}。{affected} 仍视其为健康成员，而 Nacos 本应在四次上报失败后剔除该成员。'
       advice:
         - {en: 'Restart {member}, or remove it from conf/cluster.conf on the other nodes.', zh: '请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
     # Other forwards succeed.

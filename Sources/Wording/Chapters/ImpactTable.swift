@@ -40,16 +40,15 @@ struct ImpactTable: IncidentPart {
     ]
   }
 
-  /// The addresses of a few instances, or else their number and that of all instances.
+  /// The number of instances, out of all if the logs show that, or the addresses of a few.
   private func instances(of harm: Harm) -> RichText {
-    if !harm.isWidespread,
+    let share = harm.population.map { say(.share(count: harm.instanceCount, total: $0)) }
+    guard !harm.isWidespread,
       case let addresses = harm.instances.compactMap({ $0[0].subject.address }),
       addresses.count == harm.instanceCount
-    {
-      return wording.codes(addresses)
-    }
-    guard let total = harm.population else { return "\(harm.instanceCount)" }
-    return say(.share(count: harm.instanceCount, total: total))
+    else { return share ?? "\(harm.instanceCount)" }
+    return wording.codes(addresses)
+      + (share.map { words(WordingNote.aside(what: $0)) } ?? RichText())
   }
 
   /// The nodes, each with its number of instances unless all were wrong about the same ones.

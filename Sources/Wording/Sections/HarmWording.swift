@@ -3,7 +3,7 @@ import Primitives
 /// Words wrong listings, in sentences that are true of each instance that they count.
 struct HarmWording: SectionBuilder {
   /// The most nodes that "or" joins.
-  private static let maxAlternatives = 3
+  private static let maxAlternatives = NodeProblemGroup.manyNodes
 
   let wording: Wording
 

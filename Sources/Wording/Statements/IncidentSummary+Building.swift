@@ -30,9 +30,8 @@ extension IncidentSummary {
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
     var described = incident.findingsOnCalls.map(\.id)
     if incident.kind == .other, let main = incident.mainFinding { described.append(main.id) }
-    if incident.problemsLikeMain.count == 1 { described += incident.problemsLikeMain.map(\.id) }
+
     if incident.kind == .operation { described += incident.operations.map(\.id) }
-    describedIDs = coveredIDs.intersection(described).union(
-      [draft.failedOperation].compactMap(\.self))
+    describedIDs = coveredIDs.intersection(described).union(draft.described)
   }
 }

@@ -30,7 +30,8 @@ extension IncidentSummaryBuilder {
     if effects.count < 2, !statesMissing {
       draft.statements += statementBuilder.missingInstances(.state, during: main).prefix(1)
     }
-    draft.failedOperation = failed.first?.operation
+    draft.described = failed.prefix(1).compactMap(\.operation)
+    if named.count == 1 { draft.described.append(incident.reason(for: main)?.id ?? main.id) }
     draft.covers = named.map(\.id) + harm.covers + [request?.id].compactMap(\.self)
     draft.covers += failed.compactMap(\.operation) + failures
     return draft

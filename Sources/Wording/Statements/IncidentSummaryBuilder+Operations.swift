@@ -50,6 +50,7 @@ extension IncidentSummaryBuilder {
     var draft = Draft(
       title: say(course.title), evidence: evidence + lag.effects.flatMap(\.evidence),
       covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
+    draft.described = [cause?.id].compactMap(\.self)
     draft.add(.cause, explain(lag.effects, by: cause))
     let asked = dated(request, at: operation.began)
     let inTwo = wording.asSentence(asked) + words.gap + say(.butThen(what: course.miss))

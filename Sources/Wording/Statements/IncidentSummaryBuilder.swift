@@ -8,8 +8,8 @@ struct IncidentSummaryBuilder {
     var evidence: [String] = []
     /// Ids of what the statements describe.
     var covers: [String] = []
-    /// The id of a failed operation that they describe in full.
-    var failedOperation: String?
+    /// Ids of the node problem and the failed operation that they describe in full.
+    var described: [String] = []
 
     /// Appends a statement, if there is something to say.
     mutating func add(_ role: Statement.Role, _ text: RichText?, topic: Statement.Topic? = nil) {
@@ -270,9 +270,9 @@ struct IncidentSummaryBuilder {
       let who = say(count > 1 ? .loggedOften(count: count, nodes: nodes) : .logged(nodes: nodes))
       return [asCause, Statement(.harm, who)]
     }
-    // The title of a limitation names no harm.
-    if main.isStanding, !incident.hurtInstances.isEmpty {
-      let opening = Statement(.cause, cause(main))
+    // The title of a limitation or malfunction does not say who was hurt.
+    if main.isStanding || main.isMalfunction, !incident.hurtInstances.isEmpty {
+      let opening = main.isStanding ? Statement(.cause, cause(main)) : asCause
       return [opening] + harmWording.statements(on: incident.harm, in: incident)
     }
     if let reason = incident.findings.borrowed.first(where: main.mayFollow) {

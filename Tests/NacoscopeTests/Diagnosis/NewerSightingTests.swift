@@ -45,7 +45,7 @@ struct NewerSightingTests {
     let text = ShortAnswerText.render(Diagnosis(report)).split(whereSeparator: \.isWhitespace)
       .joined(separator: " ")
     #expect(text.contains("It is still online on node1 and node3."), "\(text)")
-    #expect(text.contains("but is online again on node1 and node3:"), "\(text)")
+    #expect(text.contains("but is online again on node1 and node3. Its client"), "\(text)")
     #expect(!text.contains("on all nodes"), "\(text)")
   }
 }

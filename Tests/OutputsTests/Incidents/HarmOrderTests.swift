@@ -113,14 +113,20 @@ struct HarmOrderTests {
   func period() {
     let start = SampleReports.start
     var incident = Incident(rows: .wrong(.stale, "pay", hosts: 1...1, during: 10..<90))
-    incident.interval = .init(from: start, to: start + 360_000)
+    incident.findings = [
+      .init(severity: .warning, interval: .init(from: start, to: start + 360_000), healed: true)
+    ]
     incident.nodeProblems = [
       .init(
         kind: .paused, nodes: ["node1"], interval: .init(from: start, to: start + 40_000),
         isOver: true)
     ]
-    #expect(incident.period == .init(from: start, to: start + 90_000))
-    incident.isOver = false
-    #expect(incident.period == incident.interval)
+    var facts = Facts()
+    facts.span = .init(from: start, to: start + 600_000)
+    let builder = IncidentBuilder(facts, tasks: [])
+    #expect(builder.completed(incident).interval.to == start + 360_000)
+    #expect(builder.completed(incident).period == .init(from: start, to: start + 90_000))
+    incident.nodeProblems[0].isOver = false
+    #expect(builder.completed(incident).period == facts.span)
   }
 }

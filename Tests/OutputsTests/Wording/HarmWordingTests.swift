@@ -32,13 +32,13 @@ struct HarmWordingTests {
       "one shared fate",
       .wrong(.stale, "pay", hosts: 1...4, on: [1, 2], during: 0..<40, by: .offlineNotReceived),
       en: "4 offline instances of pay stayed listed on node1 and node2 for 40 s.",
-      zh: "pay 的 4 个已下线的实例仍残留在 node1、node2 上，持续 40 秒。"),
+      zh: "pay 的 4 个已下线的实例曾残留在 node1、node2 上，持续 40 秒。"),
     Example(
       "times that differ by seconds",
       .wrong(.stale, "pay", hosts: 1...2, on: [1, 2, 3], during: 0..<40, by: .oldConnection),
       .wrong(.stale, "cart", hosts: 3...3, on: [1, 2, 3], during: 0..<32, by: .oldConnection),
       en: "3 stopped instances stayed listed on all nodes for 32 to 40 s: pay, cart.",
-      zh: "3 个已停止的实例仍残留在所有节点上，持续 32 至 40 秒：pay、cart。"),
+      zh: "3 个已停止的实例曾残留在所有节点上，持续 32 至 40 秒：pay、cart。"),
     Example(
       "a long exception beside many brief ones",
       .wrong(.stale, "cart", hosts: 1...20, on: [2], during: 0..<5),
@@ -47,7 +47,7 @@ struct HarmWordingTests {
         10.0.0.21:80 (pay) stayed listed on node1 for 3 min 03 s after its offline or stop. \
         So did 20 more instances on node2 for 5 s.
         """,
-      zh: "10.0.0.21:80 (pay) 下线或停止后仍残留在 node1 上，持续 3 分 3 秒。另有 20 个实例在 node2 上也是如此，持续 5 秒。"),
+      zh: "10.0.0.21:80 (pay) 下线或停止后曾残留在 node1 上，持续 3 分 3 秒。另有 20 个实例在 node2 上也是如此，持续 5 秒。"),
     Example(
       "long times that differ",
       .wrong(.missing, "cart", hosts: 1...4, during: 0..<30),
@@ -100,7 +100,7 @@ struct HarmWordingTests {
         5 running instances were missing on node1 for 40 s: a, b, c and 2 more services.
         """,
       zh: """
-        5 个服务曾在 node1 上无可用实例，持续 40 秒：a、b、c 等 5 个。\
+        5 个服务一度在 node1 上无可用实例，持续 40 秒：a、b、c 等 5 个。\
         5 个运行中的实例在 node1 上缺失，持续 40 秒：a、b、c 等 5 个服务。
         """),
   ]

@@ -153,6 +153,9 @@ class _Chapter(NamedTuple):
 def _are_instances_right(cell: str, instances: list[list[Row]]) -> bool:
     if share := re.fullmatch(r"(\d+)(?: of (\d+))?", cell):
         return int(share[1]) == len(instances) <= int(share[2] or share[1])
+    cell, _, share = cell.partition(" (")
+    if share and not _are_instances_right(share.rstrip(")"), instances):
+        return False
     addresses = cell.split(", ")
     return len(addresses) == len(instances) and all(
         any(is_named(own[0], address) for own in instances) for address in addresses

@@ -19,7 +19,7 @@ WITH_CONNECTIONS = "2.2.1-host-dies.jsonl.xz"
 DEADLINE_SECONDS = 120
 THREADS = 4
 FAULTS = {
-    "1.4.0/dead-node/node_dies": ["still forward the requests of 13 services", r"#4510, fixed in 1\.4\.1"],
+    "1.4.0/dead-node/node_dies": ["13 services cannot register", r"#4510, fixed in 1\.4\.1"],
     "2.0.3/dead-node/node_dies": ["arrive late", r"#8099, fixed in 2\.1\.1", r"cluster\.conf"],
     "2.0.3/repairs/node_loses_data": [r"is in 1\.x mode", "doubleWriteEnabled"],
     WITH_CONNECTIONS: ["keeps listing the instances of 8 probably dead clients", r"#10773, fixed in 2\.3\.0"],

@@ -38,7 +38,7 @@ class Statements(NamedTuple):
 
 STATEMENTS = {
     ("1.4.0/dead-node", "node_dies"): Statements(
-        says=("forward the requests of 13 services to it", "cannot register or go offline"),
+        says=("still forward to it", "13 services cannot register or go offline"),
         never=("node1 still list", "may still get calls", "still online on node1"),
     ),
     ("1.4.0/dead-node", END): Statements(never=("earlier logs are gone",)),
