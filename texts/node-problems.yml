@@ -587,7 +587,7 @@ oldMode:
   title: {en: '{nodes} was in 1.x mode, and listed from its old store', zh: '{nodes} 曾处于 1.x 模式，按旧存储应答'}
   ongoing: {en: '{nodes} is in 1.x mode, and lists from its old store', zh: '{nodes} 处于 1.x 模式，按旧存储应答'}
   text:
-    en: 'Its peers have left that mode, so gRPC instances expire in that store, and their changes do not reach it. This happens when a node starts without its data/ directory.'
+    en: 'Once the peers of a node have left that mode, gRPC instances expire in its old store, and their changes do not reach it. This happens when a node starts without its data/ directory.'
     zh: '其他节点已退出该模式，因此 gRPC 实例会在旧存储中过期，其变更也不会写入。节点在没有 data/ 目录的情况下启动时就会如此。'
   advice:
     - en: 'Turn off double writing, which cannot be undone: PUT {if <3}{path:switches}{/}?entry=doubleWriteEnabled&value=false. Keep data/ on a volume, because a start without it brings that mode.'

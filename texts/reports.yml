@@ -393,6 +393,8 @@ WordingSummary:
   hostSilent: {en: 'heartbeats from {host} had stopped', zh: '{host} 的心跳已停止'}
   hostVanished: {en: '{host} or a process on it stopped', zh: '{host} 或其上的进程已停止'}
   othersFailedBecause: {en: 'Others failed because {cause}', zh: '其余调用的失败原因：{cause}'}
+  inTurn: {en: '{what}, one after another', zh: '{what}，先后发生'}
+  stepFor: {en: 'for {what}, {step}', zh: '对于 {what}，{step}'}
 
 # What an operation did, by its kind.
 enum WordingDone:
@@ -1431,8 +1433,8 @@ WordingMilestone:
   goesMissing: {en: '{instance} is running, but missing {nodes}', zh: '{instance} 仍在运行，却{nodes}缺失'}
   firstOf: {en: '{what} (the first of {count})', zh: '{what}（{count} 个中的第一个）'}
   wrongEnds: {en: 'the wrong listing of {instance} ends', zh: '{instance} 的列表错误消除'}
-  staleEnds: {en: 'the last stale listing ends', zh: '最后一处残留消除'}
-  missingEnds: {en: 'no running instance is missing any more', zh: '运行中的实例均不再缺失'}
+  staleEnds: {en: 'the last of these stale listings ends', zh: '这些残留中的最后一处消除'}
+  missingEnds: {en: 'the last of these missing instances is back', zh: '这些缺失实例中的最后一个恢复'}
   emptiedOn: {en: '{service} has no healthy instance {nodes}', zh: '{service} {nodes}无可用实例'}
   lastSign: {en: 'last sign of it: {what}', zh: '最后一次出现：{what}'}
   logsEnd: {en: 'the logs end, and the incident is not over', zh: '日志结束，故障尚未结束'}

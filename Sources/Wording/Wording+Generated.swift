@@ -375,6 +375,8 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `hostSilent`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats from {host} had stopped", "{host} 的心跳已停止"), ["host": host.message])) }
   package static func `hostVanished`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{host} or a process on it stopped", "{host} 或其上的进程已停止"), ["host": host.message])) }
   package static func `othersFailedBecause`(cause: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Others failed because {cause}", "其余调用的失败原因：{cause}"), ["cause": cause.message])) }
+  package static func `inTurn`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, one after another", "{what}，先后发生"), ["what": what.message])) }
+  package static func `stepFor`(step: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for {what}, {step}", "对于 {what}，{step}"), ["step": step.message, "what": what.message])) }
 }
 
 package enum WordingDone: String, CaseIterable, Sendable { case `offline`, `oneOffline`, `unloggedOffline`, `oneUnloggedOffline`, `online`, `delete`, `removed`, `deregister`, `zeroWeight`, `register`, `expire` }
@@ -1245,8 +1247,8 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `goesMissing`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} is running, but missing {nodes}", "{instance} 仍在运行，却{nodes}缺失"), ["instance": instance.message, "nodes": nodes.message])) }
   package static func `firstOf`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (the first of {count})", "{what}（{count} 个中的第一个）"), ["count": count.message, "what": what.message])) }
   package static func `wrongEnds`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the wrong listing of {instance} ends", "{instance} 的列表错误消除"), ["instance": instance.message])) }
-  package static var `staleEnds`: Self { Self(message: Message(generated: Bilingual("the last stale listing ends", "最后一处残留消除"))) }
-  package static var `missingEnds`: Self { Self(message: Message(generated: Bilingual("no running instance is missing any more", "运行中的实例均不再缺失"))) }
+  package static var `staleEnds`: Self { Self(message: Message(generated: Bilingual("the last of these stale listings ends", "这些残留中的最后一处消除"))) }
+  package static var `missingEnds`: Self { Self(message: Message(generated: Bilingual("the last of these missing instances is back", "这些缺失实例中的最后一个恢复"))) }
   package static func `emptiedOn`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has no healthy instance {nodes}", "{service} {nodes}无可用实例"), ["nodes": nodes.message, "service": service.message])) }
   package static func `lastSign`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("last sign of it: {what}", "最后一次出现：{what}"), ["what": what.message])) }
   package static var `logsEnd`: Self { Self(message: Message(generated: Bilingual("the logs end, and the incident is not over", "日志结束，故障尚未结束"))) }

@@ -300,7 +300,7 @@ ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach the database", 
 followUp: Message(generated: Bilingual("Find out why the database could not be reached.", "请查明数据库为何无法访问。")))
     case .`oldMode`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was in 1.x mode, and listed from its old store", "{nodes} 曾处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("Its peers have left that mode, so gRPC instances expire in that store, and their changes do not reach it. This happens when a node starts without its data/ directory.", "其他节点已退出该模式，因此 gRPC 实例会在旧存储中过期，其变更也不会写入。节点在没有 data/ 目录的情况下启动时就会如此。")),
+text: Message(generated: Bilingual("Once the peers of a node have left that mode, gRPC instances expire in its old store, and their changes do not reach it. This happens when a node starts without its data/ directory.", "其他节点已退出该模式，因此 gRPC 实例会在旧存储中过期，其变更也不会写入。节点在没有 data/ 目录的情况下启动时就会如此。")),
 advice: [Message(generated: Bilingual("Turn off double writing, which cannot be undone: PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false. Keep data/ on a volume, because a start without it brings that mode.", "请关闭双写（不可撤销）：PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false。请把 data/ 放在持久卷上，缺少它启动就会进入该模式。"))],
 ongoingTitle: Message(generated: Bilingual("{nodes} is in 1.x mode, and lists from its old store", "{nodes} 处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]),
 followUp: Message(generated: Bilingual("Keep data/ of each node on a volume, and leave double writing off.", "请把每个节点的 data/ 放在持久卷上，并保持双写关闭。")))

@@ -172,6 +172,11 @@ extension [Facts.NodeProblem] {
       .flatMap(\.nodes).distinct
   }
 
+  /// True for several problems, sorted by start time, of which each began after the one before had ended.
+  package var areInTurn: Bool {
+    count > 1 && zip(self, dropFirst()).allSatisfy { $0.end <= $1.start }
+  }
+
   /// The interval that covers all faults, without the recovery from them.
   package var faultInterval: Facts.Interval { Facts.Interval(around: map(\.faultInterval)) }
 

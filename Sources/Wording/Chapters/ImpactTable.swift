@@ -34,9 +34,10 @@ struct ImpactTable: IncidentPart {
       default: .stale
       }
     let longest = RoundedDuration(atLeastOneSecond: harm.longestMs)
+    let mayGrow = !harm.isOver && harm.ongoing.longestMs == harm.longestMs
     return [
       service, say(what), kind == .empty ? "–" : instances(of: harm), nodes(of: harm),
-      harm.isOver ? words(longest) : say(.soFar(time: longest)), subscribers(of: harm),
+      mayGrow ? say(.soFar(time: longest)) : words(longest), subscribers(of: harm),
     ]
   }
 

@@ -181,7 +181,7 @@ struct IncidentImpact: IncidentPart {
       return .wasUnavailableAtTimes(nodes: nodes)
     }
     let duration = wording.lasting(alike.map(\.interval.durationMs))
-    if alike.count > 1, zip(alike, alike.dropFirst()).allSatisfy({ $0.end <= $1.start }) {
+    if alike.areInTurn {
       return .wasUnavailableInTurn(duration: duration, nodes: nodes)
     }
     return .wasUnavailable(duration: duration, nodes: nodes)

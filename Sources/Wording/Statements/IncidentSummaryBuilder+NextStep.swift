@@ -99,7 +99,11 @@ extension IncidentSummaryBuilder {
     case (.registeredAgain, .offline), (.undone, .offline), (.updated, _):
       return say(.offlineAgain(what: what))
     case (.lost, _), (.vanished, _), (.deregistered, _): return say(.startService(what: what))
-    default: return firstSentence(of: issue.advice.first)
+    default:
+      // Among totals, "the instance" of the advice would refer to nothing.
+      let step = firstSentence(of: issue.advice.first)
+      guard hasTotals, issue.subject.isNamed else { return step }
+      return step.map { say(.stepFor(step: $0, what: what)) }
     }
   }
 

@@ -5,7 +5,12 @@ extension IncidentSummaryBuilder {
   func nodeProblem(_ main: Facts.NodeProblem) -> Draft {
     let isMaintenance = incident.maintenance?.title != nil
     let named = isMaintenance ? incident.nodeProblems : incident.problemsLikeMain
-    let what = wording.dated(words.clause(commonTitle), named.faultInterval, isOver: main.isOver)
+    var title = words.clause(commonTitle)
+    // One period for all would say that they had the problem at the same time.
+    if !isMaintenance, named.areInTurn, NodeProblemGroup.names(named).count > 1 {
+      title = say(.inTurn(what: title))
+    }
+    let what = wording.dated(title, named.faultInterval, isOver: main.isOver)
     let failed = failedRequests
     let failures = failureIDs(of: failed)
     let request = leftOnline

@@ -126,7 +126,10 @@ struct IncidentSummaryBuilder {
           say(rest.isEmpty ? .allFailedBecause(cause: clause) : .someFailedBecause(cause: clause)))
       }
       if let other = rest.max(by: { $0.count < $1.count }).flatMap(mainCause) {
-        sentences.append(say(.othersFailedBecause(cause: other.clause)))
+        let failed =
+          sentences.count > 1
+          ? WordingSummary.othersFailedBecause : WordingSummary.someFailedBecause
+        sentences.append(say(failed(other.clause)))
       }
     }
     return sentences.map { Statement(on: .calls, $0) }

@@ -141,7 +141,9 @@ class _Chapter(NamedTuple):
         yield is_whole and named.items() <= counts.items(), "nodes"
 
         time = re.fullmatch(rf"{DURATION}(?P<now> so far)?", longest)
-        is_same_state = time and bool(time["now"]) != all(row.is_over for row in rows)
+        ongoing = [row for row in rows if not row.is_over]
+        may_grow = bool(ongoing) and longest_ms(ongoing) == longest_ms(rows)
+        is_same_state = time and bool(time["now"]) == may_grow
         yield bool(time and is_same_state and is_one_of(time, [longest_ms(rows)])), "longest"
 
         counted = re.match(r"(\d+), such as", subscribers)
