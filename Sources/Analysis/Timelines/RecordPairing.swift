@@ -178,7 +178,9 @@ struct RecordPairing: Sendable {
     guard found >= 0 else { return }
     guard isOK else {
       matrix.update(node, clue.peer) { $0.addFailure(at: now) }
-      roundTrips.recordFailure(at: now)
+      roundTrips.recordFailure(
+        RoundTrips.Send(
+          from: node, to: clue.peer, began: send.time, tookMs: now - send.time, hasFailed: true))
       return
     }
     var candidates = 0

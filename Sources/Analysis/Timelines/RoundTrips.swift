@@ -1,6 +1,6 @@
 import Primitives
 
-/// How long successful Distro sends took, from START to END, while some are delayed or fail.
+/// How long Distro sends took, from START to END, while some are delayed or fail.
 ///
 /// Both lines come from the sender, so no other clock or log is needed.
 struct RoundTrips: Sendable {
@@ -10,6 +10,7 @@ struct RoundTrips: Sendable {
     /// In ms since the epoch, on the sender's clock.
     var began: Int64
     var tookMs: Int64
+    var hasFailed = false
   }
 
   private static let maxCount = 1 << 16
@@ -18,7 +19,13 @@ struct RoundTrips: Sendable {
   var pending: [Send] = []
   private var lastTrouble = Int64.min
 
-  mutating func recordFailure(at time: Int64) { lastTrouble = time }
+  /// Records a failed send, and passes it on if it hung.
+  mutating func recordFailure(_ send: Send) {
+    lastTrouble = send.began + send.tookMs
+    if send.tookMs > Tolerance(isV1: true).late, pending.count < Self.maxCount {
+      pending.append(send)
+    }
+  }
 
   @inline(__always)
   mutating func record(_ send: Send) {

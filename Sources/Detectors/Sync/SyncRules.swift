@@ -19,6 +19,8 @@ struct SyncRules: UntimedDetector {
   }
   private var open: [SyncLink: LogEpisode] = [:]
   private var closed: [(SyncLink, LogEpisode, NodeID)] = []
+  /// The start of each send that hung, by the line about its failure, with which an episode opens.
+  private var sentAt: [Citation: Instant] = [:]
   private var nodeOf = IDMap<NameID, NodeID>()
   private var textOf: [NameID: String] = [:]
 
@@ -45,6 +47,15 @@ struct SyncRules: UntimedDetector {
     guard !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
     let peer = peerNode(event.peer, clusterState)
     if let peer, clusterState.isStartingOrStopping(peer, at: event.at) { return }
+    let hang = event.kind == .distroEnd ? clusterState.observations.hang(endingWith: event) : nil
+    // A connection attempt times out minutes after it began, when other sends may long have got through.
+    if let hang, let recovery = hang.overtaken {
+      var episode = LogEpisode(Citation(event))
+      (episode.last, episode.healedAt) = (recovery, recovery)
+      sentAt[episode.opener] = hang.began
+      textOf[event.peer] = clusterState.names.text(event.peer)
+      return closed.append((pair, episode, peer ?? .none))
+    }
     if let index = open.index(forKey: pair) {
       if event.at - open.values[index].last <= maxGapMs {
         return open.values[index].append(Citation(event))
@@ -52,6 +63,7 @@ struct SyncRules: UntimedDetector {
       close(pair, open.values[index], clusterState)
     }
     open[pair] = LogEpisode(Citation(event))
+    sentAt[Citation(event)] = hang?.began
     textOf[event.peer] = clusterState.names.text(event.peer)
   }
 
@@ -76,7 +88,10 @@ struct SyncRules: UntimedDetector {
     closed.append((pair, episode, peerNode(pair.to, clusterState) ?? .none))
   }
 
-  mutating func forget(_ retention: Retention) { closed.removeAll { retention.drops($0.1) } }
+  mutating func forget(_ retention: Retention) {
+    for (_, episode, _) in closed where retention.drops(episode) { sentAt[episode.opener] = nil }
+    closed.removeAll { retention.drops($0.1) }
+  }
 
   func findings(at now: Instant) -> [Finding] {
     let all =
@@ -88,10 +103,12 @@ struct SyncRules: UntimedDetector {
     return all.filter { !$0.0.isCopy || $0.1.count >= minSnapshotFailures }.map {
       pair, episode, peer in
       let text = textOf[pair.to] ?? ""
-      return Finding(
+      var finding = Finding(
         .syncFailed, episode.healedAt == nil ? .critical : .warning, .proved, episode, at: now,
         from: pair.from, to: peer, affected: [peer.isNone || pair.isCopy ? pair.from : peer],
         key: text, detail: text, variant: pair.isCopy ? .copy : .main)
+      finding.began = sentAt[episode.opener] ?? finding.began
+      return finding
     }
   }
 }

@@ -180,11 +180,16 @@ extension ClusterHistory {
             isUnsettled || step.state == .gone || step.state == .unknown && isDead && !step.isBehind
           for (part, state) in offlinePeriods where part.overlaps(from..<to) {
             if case .online = state, !isOpen { continue }
-            if case .expired = state, step.state == .online && step.from >= part.lowerBound {
-              continue
+            // The expiry of an offline state rebuilds no list, so neither it nor a peer's list dates the return.
+            var isEarly = false
+            if case .expired(let expiry) = state, step.state == .online {
+              isEarly =
+                (step.from <= expiry || step.certainty != .logged)
+                && track.step(at: expiry - 1).state == .offline
+              if step.from >= part.lowerBound, !isEarly { continue }
             }
             guard
-              isOpen || state.explains(step)
+              isOpen || isEarly || state.explains(step)
                 || state.isOffline && step.from > part.lowerBound
                   && repeatsRegistration(step, life, on: index)
                 || holding.hasOldCopy
@@ -332,6 +337,10 @@ extension ClusterHistory {
         : [
           lives.firstChange(of: service, on: nodes[index].node, after: expiry),
           firstRequest(of: service, after: expiry),
+          cluster.pushLog.rounds(of: service, on: nodes[index].node, around: expiry).next?.at,
+          // The list for a new subscriber is built afresh, too.
+          cluster.pushLog.subscribers(of: service, on: nodes[index].node).map(\.period.from)
+            .filter { $0 > expiry }.min(),
         ].compactMap(\.self).min()
       track.change(from: from, to: min(to, rebuilt ?? to)) {
         if $0.state != .offline {

@@ -17,6 +17,8 @@ package final class NodeObservations {
   private static let maxReconnectCount = 4_096
   /// By sender id and the address of the receiver, in the order of their ends.
   private(set) var sends: [[NameID: [RoundTrips.Send]]]
+  /// The sends that hung before they failed, in the order of their ends.
+  private var hungSends: [RoundTrips.Send] = []
   private static let maxSendCount = 4_096
   /// Changes whenever something remarkable is recorded.
   package private(set) var revision = 0
@@ -98,6 +100,10 @@ package final class NodeObservations {
 
   /// Stores a send, unless it shares the fate of the one before: those of one connection wait for the same packet.
   func record(_ send: RoundTrips.Send) {
+    guard !send.hasFailed else {
+      if hungSends.count == Self.maxSendCount { hungSends.removeFirst(Self.maxSendCount / 4) }
+      return hungSends.append(send)
+    }
     let sender = Int(send.from.rawValue)
     if let last = sends[sender][send.to]?.last,
       send.began < last.began + max(last.tookMs, Tolerance.sameMoment)
@@ -108,6 +114,21 @@ package final class NodeObservations {
       sends[sender][send.to]?.removeFirst(Self.maxSendCount / 4)
     }
     sends[sender][send.to, default: []].append(send)
+  }
+
+  /// When the send that ends with a failure began, and when another to the same peer first succeeded meanwhile.
+  ///
+  /// Nil if it failed at once, or its start is not logged.
+  package func hang(endingWith failure: Event) -> (began: Instant, overtaken: Instant?)? {
+    let end = failure.written - Instant(0)
+    guard
+      let hung = hungSends.last(where: {
+        $0.from == failure.node && $0.to == failure.peer && $0.began + $0.tookMs == end
+      })
+    else { return nil }
+    let success = sends[Int(hung.from.rawValue)][hung.to]?.lazy.map { $0.began + $0.tookMs }
+      .first { $0 > hung.began && $0 < end }
+    return (failure.at - hung.tookMs, success.map { failure.at - (end - $0) })
   }
 
   /// Records a Raft request that failed, or an error about a peer in the Raft log.

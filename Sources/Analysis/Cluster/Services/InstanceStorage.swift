@@ -8,6 +8,8 @@ final class InstanceStorage {
   /// The time at which each 1.x instance left a node's list, keyed by instance and node; the distant future while it is
   /// listed.
   private var listedUntil: [UInt64: Instant] = [:]
+  /// The keys of `listedUntil` whose removal only naming-event.log showed, so that no datum may show their return.
+  private var removedByList: Set<UInt64> = []
   /// Instances that were registered as persistent, and not as ephemeral since.
   private var persistent: Set<InstanceID> = []
 
@@ -18,6 +20,7 @@ final class InstanceStorage {
   func expire(before limit: Instant) {
     guard listedUntil.values.contains(where: { $0 < limit }) else { return }
     listedUntil = listedUntil.filter { $0.value >= limit }
+    removedByList = removedByList.filter { listedUntil[$0] != nil }
   }
 
   /// Applies a change from naming-event.log, which matters only where the datums do not show it.
@@ -25,7 +28,9 @@ final class InstanceStorage {
     let hasDatums = cluster.coverage.showsDatums(on: event.node, at: event.at)
     guard event.kind == .listed, event.isStillListed else {
       let isMissing = event.kind == .unlisted && event.b == 0 && twins.removeAssumed(event)
-      return hasDatums && !isMissing ? () : applyDatum(&event, cluster)
+      let isBack =
+        event.kind == .listed && removedByList.contains(event.instance.key(on: event.node))
+      return hasDatums && !isMissing && !isBack ? () : applyDatum(&event, cluster)
     }
     guard listedUntil[event.instance.key(on: event.node)] != .distantFuture else {
       return
@@ -49,6 +54,11 @@ final class InstanceStorage {
     if event.kind != .listed, event.kind != .unlisted {
       guard let combined = twins.apply(kind, of: event) else { return }
       kind = combined
+    }
+    if event.kind == .unlisted {
+      removedByList.insert(event.instance.key(on: event.node))
+    } else if !removedByList.isEmpty {
+      removedByList.remove(event.instance.key(on: event.node))
     }
     if kind == .datumAdded {
       cluster.marks.everHeld.insert(event.instance)

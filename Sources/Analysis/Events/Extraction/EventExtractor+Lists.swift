@@ -23,9 +23,10 @@ extension EventExtractor {
     where names.serviceName(names.service(one)) == names.serviceName(made.service) {
       removed.insert(names.address(one))
     }
+    let dropped = takeDropped(of: made.service, names: names)
     for address in fresh {
       let stays = removed.contains(address)
-      guard stays || !before.contains(address) else { continue }
+      guard stays || !before.contains(address) || dropped.contains(address) else { continue }
       (made.instance, made.c) = (names.instance(made.service, address), stays ? 1 : 0)
       events.append(made)
     }
@@ -38,6 +39,19 @@ extension EventExtractor {
       events.append(made)
     }
     lists[made.service] = fresh
+  }
+
+  /// Returns and forgets the addresses that a service lost without a list, and stores those of other services.
+  ///
+  /// The deletion of a whole datum is logged as `{IP-DEAD}` alone, so the previous list still has its instances.
+  private mutating func takeDropped(of service: ServiceID, names: SymbolTable) -> [AddressID] {
+    guard !pendingRemovals.isEmpty || !removalsWithoutList.isEmpty else { return [] }
+    for one in pendingRemovals
+    where names.serviceName(names.service(one)) != names.serviceName(service) {
+      removalsWithoutList[names.serviceName(names.service(one)), default: []].insert(one)
+    }
+    return (removalsWithoutList.removeValue(forKey: names.serviceName(service)) ?? []).map(
+      names.address)
   }
 
   private static let weightChange = LineExpression(

@@ -26,6 +26,8 @@ package struct EventExtractor: ~Copyable {
   var pendingWeights: [(event: Event, address: AddressID)] = []
   /// Instances removed in naming-event.log that wait for the list line, which shows whether their address stays.
   var pendingRemovals: [InstanceID] = []
+  /// The removals that no list of their service followed, by its name.
+  var removalsWithoutList: [String: Set<InstanceID>] = [:]
   /// The timestamp of the last `clientStarted` event.
   var clientStart: Int64?
   /// The list of each service in an application's log.
