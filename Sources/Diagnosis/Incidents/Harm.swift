@@ -153,6 +153,11 @@ package final class Harm {
   /// The longest time for which one node was wrong about one instance, in ms.
   package var longestMs: Int64 { entriesByInstance.first?.longestMs ?? 0 }
 
+  /// True if the logs do not show the end of the instance that was wrong longest, so that it may have lasted longer.
+  package var isLongestCutShort: Bool {
+    entriesByInstance.first?.contains { source[$0.row].isCutShort } == true
+  }
+
   /// The longest time for which subscribers had a wrong list, in ms.
   var subscribedMs: Int64 {
     entries.filter { $0.hasSubscribers }.grouped { $0.instance }.reduce(0) { max($0, $1.longestMs) }

@@ -37,7 +37,8 @@ struct ImpactTable: IncidentPart {
     let mayGrow = !harm.isOver && harm.ongoing.longestMs == harm.longestMs
     return [
       service, say(what), kind == .empty ? "–" : instances(of: harm), nodes(of: harm),
-      mayGrow ? say(.soFar(time: longest)) : words(longest), subscribers(of: harm),
+      mayGrow ? say(.soFar(time: longest)) : HarmWording(wording).longest(of: harm),
+      subscribers(of: harm),
     ]
   }
 

@@ -34,7 +34,7 @@ struct HarmWording: SectionBuilder {
     }
     if let longest = fates.longest, let first = longest.harm.first {
       let name = wording.subject(first.subject.serviceOnly)
-      let time = wording.duration(of: [longest.harm.longestMs])
+      let time = self.longest(of: longest.harm)
       sentences.append(say(.longest(name: name, nodes: place(longest), time: time)))
     }
     return sentences.map(wording.asSentence).joined(separator: words.gap)
@@ -102,6 +102,12 @@ struct HarmWording: SectionBuilder {
     case (_, false, true): .wereStale(nodes: nodes, time: time, who: who)
     case (_, false, false): .areStale(nodes: nodes, time: time, who: who)
     }
+  }
+
+  /// The longest time, marked as a minimum if the logs do not show its end.
+  func longest(of harm: Harm) -> RichText {
+    let time = RoundedDuration(atLeastOneSecond: harm.longestMs)
+    return harm.isLongestCutShort ? words(WordingSync.atLeast(time: time)) : words(time)
   }
 
   /// For how long, or since when; empty if that differs among the instances.
