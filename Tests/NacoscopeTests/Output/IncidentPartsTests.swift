@@ -56,7 +56,7 @@ struct IncidentPartsTests {
 
   private static let facts: [String: [String]] = [
     "offline-one-node-behind": [
-      "cut-0 stopped or offline, but listed 10.0.4.1:8080 node3 57 s 10.77.0.104",
+      "cut-0 stopped or offline, but listed 10.0.4.1:8080 (1 of 1) node3 57 s 10.77.0.104",
       "only from the Raft leader",
       "Ruled out: the 14 heartbeats",
       "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
@@ -69,7 +69,7 @@ struct IncidentPartsTests {
       "because it has deregistered",
     ],
     "heartbeat-after-offline-2.3.2": [
-      "10.0.1.21:8080 all 22 s so far", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
+      "10.0.1.21:8080 (1 of 2) all 22 s so far", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
     ],
     "failed-calls": [
       "45 from app-web, 6 from app-gateway", "keeps using its last list",
