@@ -9,7 +9,6 @@ WordingAlert:
   alike: {en: ' (and {count} similar)', zh: '（另有 {count} 个同类）'}
   rest: {en: 'and {count} more', zh: '另有 {count} 项'}
   leftOut: {en: '{count} earlier {count|change|changes} could not be delivered.', zh: '此前有 {count} 项变化未能送达。'}
-  summary: {en: 'Summary: {summary}', zh: '摘要：{summary}'}
   advice: {en: '→ {advice}', zh: '→ {advice}'}
   notDelivered:
     en: '--alert {name}: {reason}; nacoscope keeps the changes and tries again'

@@ -300,8 +300,6 @@ WordingSummary:
   onAndOff: {en: 'on and off for {time}', zh: '断断续续持续 {time}'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
   stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍列出该实例'}
-  listedSoFar: {en: '{nodes} still {nodes|lists|list} it after {time}', zh: '已过去 {time}，{nodes} 仍列出该实例'}
-  listedAgainNow: {en: 'It is online again now', zh: '现在它又处于在线状态'}
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up at {end}', zh: '{nodes} 于 {end} 生效'}
   listedUntil: {en: 'The wrong listing ended at {end}', zh: '这一状态于 {end} 结束'}
@@ -972,7 +970,6 @@ WordingFollow:
   routine:
     en: '{count} routine {count|notice|notices} since {time}: {rules}'
     zh: '{time} 以来有 {count} 条常规提示：{rules}'
-  instances: {en: 'Affected: {names}.', zh: '受影响的实例：{names}。'}
   cause: {en: 'cause', zh: '原因'}
   remains: {en: 'remains', zh: '遗留'}
   over: {en: 'over', zh: '已结束'}
@@ -990,6 +987,15 @@ WordingFollow:
   toDo: {en: 'to do: {what}', zh: '待处理：{what}'}
   toCheck: {en: 'to check: {what}', zh: '待确认：{what}'}
   moreTasks: {en: 'and {count} more', zh: '另有 {count} 项'}
+  moreSuccesses: {en: '{count} more {count|operation|operations} succeeded since {time}', zh: '{time} 以来另有 {count} 次操作成功'}
+
+# The harm in a message of `follow` that has no room for sentences.
+WordingBriefHarm:
+  calls: {en: '{count} {count|call|calls} failed', zh: '{count} 次调用失败'}
+  empty: {en: '{count} {count|service|services} empty', zh: '{count} 个服务无可用实例'}
+  stale: {en: '{count} {count|instance|instances} stale', zh: '{count} 个实例残留'}
+  missing: {en: '{count} {count|instance|instances} missing', zh: '{count} 个实例缺失'}
+  dropped: {en: '{count} {count|instance|instances} dropped', zh: '{count} 个实例被移除'}
 
 # Orderly stops.
 WordingMaintenance:

@@ -52,7 +52,7 @@ package struct AlertChange: Sendable, Equatable {
   /// Creates the change of a whole incident, for a chat.
   package init(_ alert: FollowMessage.Alert, _ redactor: Redactor) {
     self.init(
-      alert.finding, ProblemTexts(advice: [alert.advice].compactMap(\.self)), alert.change,
+      alert.finding, ProblemTexts(), alert.change,
       line: [], redactor)
     (title, time, summary) = (alert.title, alert.time, alert.summary)
   }
@@ -61,6 +61,8 @@ package struct AlertChange: Sendable, Equatable {
 
   /// True if the finding is new or worse, false if it was resolved or retracted.
   var isFiring: Bool { kind == .new || kind == .worsened }
+
+  var isCritical: Bool { isFiring && severity == .critical }
 
   var size: Int {
     let texts = [title, advice, summary?.text ?? Bilingual("")]

@@ -11,6 +11,8 @@ struct AlertQueue: AlertOutbox {
   private var bytes = 0
   private var leftOut = 0
   private var pacing: AlertRateLimiter
+  /// The incidents that were sent as critical, and have not ended since.
+  private var criticalIDs: [String] = []
   /// The time at which the oldest waiting change was queued.
   private var since: Int64 = 0
   /// How many changes of findings the message being sent contains, and how many dropped ones it reports; nil if none is
@@ -22,6 +24,8 @@ struct AlertQueue: AlertOutbox {
   static let batchDelayMs: Int64 = 2_000
   /// The maximum number of attempts to deliver the same changes to a command.
   private static let maxAttempts = 8
+  /// With more critical incidents than this, another one is part of a storm and waits its turn.
+  private static let maxCriticalIDs = 10
 
   init(_ receiver: AlertReceiver, capacityBytes room: Int = 2 << 20) {
     self.receiver = receiver
@@ -32,7 +36,14 @@ struct AlertQueue: AlertOutbox {
   var waiting: Int { changes.count }
 
   var due: Int64? {
-    changes.isEmpty || sending != nil ? nil : max(since + AlertQueue.batchDelayMs, pacing.next)
+    guard !changes.isEmpty, sending == nil else { return nil }
+    return max(since + AlertQueue.batchDelayMs, hasRise ? pacing.nextIfUrgent : pacing.next)
+  }
+
+  /// Whether an incident waits that has become critical since the last message about it.
+  private var hasRise: Bool {
+    guard criticalIDs.count < Self.maxCriticalIDs else { return false }
+    return changes.contains { $0.isCritical && !criticalIDs.contains($0.id) }
   }
 
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
@@ -62,7 +73,8 @@ struct AlertQueue: AlertOutbox {
   }
 
   mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]? {
-    guard let due, isLast || now >= due, pacing.isOpen(now, isLast: isLast) else { return nil }
+    guard let due, isLast || now >= due, pacing.isOpen(now, isLast: isLast, isUrgent: hasRise)
+    else { return nil }
     let message = AlertMessage(changes[...], leftOut: leftOut, to: receiver, wall: wall)
     sending = (message.count, leftOut)
     guard !message.body.isEmpty else {
@@ -98,7 +110,13 @@ struct AlertQueue: AlertOutbox {
 
   private mutating func drop() {
     let count = sending?.changes ?? 0
-    for change in changes[..<count] { bytes -= change.size }
+    for change in changes[..<count] {
+      bytes -= change.size
+      criticalIDs.removeAll { $0 == change.id }
+      if change.isCritical, change.isOver != true, criticalIDs.count < Self.maxCriticalIDs {
+        criticalIDs.append(change.id)
+      }
+    }
     changes.removeFirst(count)
     sending = nil
   }

@@ -23,10 +23,16 @@ struct AlertRateLimiter: Sendable {
     gap = 60_000 / Int64(perMinute)
   }
 
+  /// The earliest time for a message that does not wait for the end of a storm, but only for the receiver's own limit.
+  var nextIfUrgent: Int64 {
+    guard attempts == 0, let last = sent.last else { return next }
+    return min(next, last + 60_000 / Int64(perMinute))
+  }
+
   /// True if a message may be sent now; `isLast` marks the final chance before exit.
-  func isOpen(_ now: Int64, isLast: Bool) -> Bool {
+  func isOpen(_ now: Int64, isLast: Bool, isUrgent: Bool = false) -> Bool {
     if isLast, attempts == 0 { return sent.count { $0 > now - 60_000 } < perMinute }
-    return now >= next
+    return now >= (isUrgent ? nextIfUrgent : next)
   }
 
   /// Records that a message is being sent whose first change was queued at `since`.

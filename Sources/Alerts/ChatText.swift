@@ -6,7 +6,7 @@ internal import Outputs
 ///
 ///     prod: 2 critical, 14 warning, 1 healed
 ///     CRITICAL new 22:09:39: node3 was cut off from node1 and node2
-///     Summary: 10.0.4.1:8080 was taken offline through node1 … Look at the network between them.
+///     7 instances stale. Next step: restore the network between node3 and the other nodes.
 ///     WARNING new 22:09:50: node3 came 11.2 s late with … (and 13 like it)
 struct ChatText {
   let head: String
@@ -128,7 +128,7 @@ struct ChatText {
     var lines = [line]
     let paragraph = summary.map { language.pick($0).clipped(to: maxSummaryLength) } ?? ""
     if !paragraph.isEmpty {
-      lines.append(WordingAlert.summary(summary: escape(paragraph)).text(in: language))
+      lines.append(escape(paragraph))
     }
     let advice = language.pick(change.advice)
     if !advice.isEmpty, !paragraph.hasSuffix(advice) {

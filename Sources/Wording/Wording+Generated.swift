@@ -291,8 +291,6 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on and off for {time}", "断断续续持续 {time}"), ["time": time.message])) }
   package static func `mayHaveMissed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"), ["nodes": nodes.message])) }
   package static func `stillListed`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `listedSoFar`(nodes: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} it after {time}", "已过去 {time}，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
-  package static var `listedAgainNow`: Self { Self(message: Message(generated: Bilingual("It is online again now", "现在它又处于在线状态"))) }
   package static var `listedAgain`: Self { Self(message: Message(generated: Bilingual("It is online again when the logs end", "日志结束时它又处于在线状态"))) }
   package static func `caughtUp`(end: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} caught up at {end}", "{nodes} 于 {end} 生效"), ["end": end.message, "nodes": nodes.message])) }
   package static func `listedUntil`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The wrong listing ended at {end}", "这一状态于 {end} 结束"), ["end": end.message])) }
@@ -884,7 +882,6 @@ package struct WordingFollow: MessageArgument, Hashable {
   package static func `requestedAt`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" (requested at {time})", "（请求于 {time}）"), ["time": time.message])) }
   package static func `moreOperations`(count: any CountedArgument, failed: any MessageArgument, time: any MessageArgument, waiting: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|operation|operations} since {time}: {waiting} waiting, {failed} failed", "{time} 以来另有 {count} 次操作：{waiting} 次等待中，{failed} 次失败"), ["count": count.message, "failed": failed.message, "time": time.message, "waiting": waiting.message])) }
   package static func `routine`(count: any CountedArgument, rules: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} routine {count|notice|notices} since {time}: {rules}", "{time} 以来有 {count} 条常规提示：{rules}"), ["count": count.message, "rules": rules.message, "time": time.message])) }
-  package static func `instances`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Affected: {names}.", "受影响的实例：{names}。"), ["names": names.message])) }
   package static var `cause`: Self { Self(message: Message(generated: Bilingual("cause", "原因"))) }
   package static var `remains`: Self { Self(message: Message(generated: Bilingual("remains", "遗留"))) }
   package static var `over`: Self { Self(message: Message(generated: Bilingual("over", "已结束"))) }
@@ -900,6 +897,16 @@ package struct WordingFollow: MessageArgument, Hashable {
   package static func `toDo`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("to do: {what}", "待处理：{what}"), ["what": what.message])) }
   package static func `toCheck`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("to check: {what}", "待确认：{what}"), ["what": what.message])) }
   package static func `moreTasks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("and {count} more", "另有 {count} 项"), ["count": count.message])) }
+  package static func `moreSuccesses`(count: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|operation|operations} succeeded since {time}", "{time} 以来另有 {count} 次操作成功"), ["count": count.message, "time": time.message])) }
+}
+
+package struct WordingBriefHarm: MessageArgument, Hashable {
+  package let message: Message
+  package static func `calls`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|call|calls} failed", "{count} 次调用失败"), ["count": count.message])) }
+  package static func `empty`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|service|services} empty", "{count} 个服务无可用实例"), ["count": count.message])) }
+  package static func `stale`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} stale", "{count} 个实例残留"), ["count": count.message])) }
+  package static func `missing`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} missing", "{count} 个实例缺失"), ["count": count.message])) }
+  package static func `dropped`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} dropped", "{count} 个实例被移除"), ["count": count.message])) }
 }
 
 package struct WordingMaintenance: MessageArgument, Hashable {

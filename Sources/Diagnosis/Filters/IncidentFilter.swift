@@ -39,29 +39,16 @@ extension Diagnosis {
     return Diagnosis(copy)
   }
 
-  /// The diagnosis of one incident of a live run or, for nil, only of its requests, whose size does not grow with the run.
-  package func only(_ incident: Incident?) -> Diagnosis {
+  /// What the messages of a live run need besides their incident, whose size does not grow with the run.
+  package var outline: Diagnosis {
     var part = Facts()
     part.nodes = facts.nodes
     part.span = facts.span
     part.shutdown = facts.shutdown
     part.skipped = facts.skippedWithErrors
     part.registry = facts.registry
-    guard let incident else {
-      part.wrongListings = facts.wrongListings.filter { !$0.operations.isEmpty }
-      return Diagnosis(part)
-    }
     part.applications = facts.applications
-    part.filters = facts.filters
-    part.nodeProblems = incident.nodeProblems
-    part.findings = incident.findings
-    part.operations = incident.operations
-    part.unresolvedIssues = incident.unresolvedIssues
-    part.wrongListings = incident.wrongListings
-    let timelines = Dictionary(grouping: facts.timelines, by: \.subject.service)
-    part.timelines = incident.subjects.map(\.service).distinct.flatMap {
-      timelines[$0, default: []]
-    }
+    part.wrongListings = facts.wrongListings.filter { !$0.operations.isEmpty }
     return Diagnosis(part)
   }
 }

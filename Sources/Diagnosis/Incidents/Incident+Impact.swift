@@ -53,6 +53,19 @@ extension Incident {
       .prioritizing { $0 == .calls }
   }
 
+  /// The numbers of calls, services and instances in that order: of what goes on or, if nothing does, of all.
+  package var currentHarm: [(kind: HarmKind, count: Int)] {
+    let goesOn = !harm.isOver || !drops.ongoing.isEmpty
+    var counts: [HarmKind: Int] = [
+      .calls: findings.callCount, .empty: drops.emptyServices.count,
+      .dropped: goesOn ? drops.ongoing.count : drops.count,
+    ]
+    for impact in harm.impacts {
+      counts[impact.kind, default: 0] += (goesOn ? impact.harm.ongoing : impact.harm).instanceCount
+    }
+    return harmOrder.map { (kind: $0, count: counts[$0, default: 0]) }.filter { $0.count > 0 }
+  }
+
   /// The harm to each service by kind; services to which calls failed come first.
   package var impactsByService: [Impact] {
     harm.byService.flatMap(\.impacts).sorted(on: \.gravity, by: >)

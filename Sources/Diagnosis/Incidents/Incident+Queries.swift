@@ -120,6 +120,11 @@ extension Incident {
     return isListWrong || !drops.ongoing.isEmpty || callFindings.contains(where: \.isOngoing)
   }
 
+  /// True while it is critical because a service has no instance, or instances are dropped.
+  package var isOutageNow: Bool {
+    severity == .critical && (!drops.ongoing.isEmpty || !harm.emptiness.isOver)
+  }
+
   /// Whether its fault or one of its wrong listings lasted at this time.
   func wasRunning(at time: Int64) -> Bool {
     [nodeProblems.interval, harm.interval].contains { period in

@@ -9,6 +9,7 @@ package struct IncidentBuilder {
   let tasks: [Diagnosis.Task]
   /// The indices in `tasks` by the id of their source.
   private let taskOrder: [String: [Int]]
+  private let areInstancesDropped: Bool
 
   /// How long an incident that keeps hurting further instances must have stopped doing so, in ms.
   private static let quietMs = Trouble.gapMs
@@ -19,6 +20,7 @@ package struct IncidentBuilder {
     self.facts = facts
     self.tasks = tasks
     scope = facts.scope
+    areInstancesDropped = facts.findings.borrowed.contains { $0.isOngoingDrop }
     taskOrder = Dictionary(grouping: tasks.indices) { tasks[$0].id }
   }
 
@@ -101,12 +103,22 @@ package struct IncidentBuilder {
 
   /// The time until which further consequences are to be expected, so that the end is not announced before it.
   package func settlement(of incident: Incident) -> Int64 {
-    let settled = scope.settlement(of: incident.nodeProblems)
+    let settled = max(scope.settlement(of: incident.nodeProblems), settlementOfSymptom(incident))
     let starts = incident.harmfulFindings.filter { !$0.isOutage }.map(\.start)
     guard let first = starts.min(), let last = starts.max(),
       last > (incident.nodeProblems.interval.to ?? first) + Self.unfoldingMs
     else { return settled }
     return max(settled, last + Self.quietMs)
+  }
+
+  /// Failed pushes also stop when their subscribers are dropped, which is no recovery.
+  ///
+  /// A node drops a silent client within `Tolerance.recovery`, and the fault behind that then shows.
+  private func settlementOfSymptom(_ incident: Incident) -> Int64 {
+    guard incident.nodeProblems.isEmpty,
+      let last = incident.faults(.pushFailed).map(\.end).max()
+    else { return .min }
+    return areInstancesDropped ? .max : last + Tolerance.recovery
   }
 
   /// The worst of its parts, as corrected by the harm.

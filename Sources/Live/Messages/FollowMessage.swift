@@ -34,7 +34,7 @@ package struct FollowMessage {
     package private(set) lazy var cited = Dictionary(
       firstOf: diagnosis.facts.evidence.read(citedIDs).map { ($0.id, $0) })
     /// The part that every message needs.
-    package private(set) lazy var outline = diagnosis.only(nil)
+    package private(set) lazy var outline = diagnosis.outline
 
     init(_ diagnosis: Diagnosis) { self.diagnosis = diagnosis }
   }

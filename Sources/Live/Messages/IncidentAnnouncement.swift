@@ -4,8 +4,8 @@ import Primitives
 
 /// Decides what to say about an incident, given the open entries under which its members were announced.
 ///
-/// An incident gets a message when it begins, at most one a minute while its cause or severity changes, and one when
-/// it ends.
+/// An incident gets a message when it begins, when it becomes critical, at most one a minute while its cause changes,
+/// and one when it ends.
 struct IncidentAnnouncement {
   typealias Entry = ChangeTracker.Entry
 
@@ -103,10 +103,13 @@ struct IncidentAnnouncement {
       return previous.wasPrinted ? make(.healed) : nil
     }
     guard let kind = development(since: previous) else { return nil }
-    // The first message that wakes somebody does not wait for a pause after a notice.
+    // Neither the first message that wakes somebody nor the first critical one waits for a pause.
     let isDue =
-      isPaging
-      ? moment.now - Self.pauseMs >= previous.changedAt : !incident.isUnfolding(at: moment.now)
+      if !isPaging {
+        !incident.isUnfolding(at: moment.now)
+      } else {
+        incident.severity > previous.severity || moment.now - Self.pauseMs >= previous.changedAt
+      }
     guard isDue || moment.isLast else { return nil }
     return switch kind {
     case .remains: make(kind, about: incident.leftover)

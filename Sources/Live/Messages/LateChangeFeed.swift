@@ -6,7 +6,7 @@ import Primitives
 package struct LateChangeFeed {
   /// The late changes that got no line of their own during a storm.
   package struct Folded {
-    package var interval: Facts.Interval
+    package var interval = Facts.Interval()
     package var count = 0
     package var longestMs: Int64 = 0
   }
@@ -25,11 +25,10 @@ package struct LateChangeFeed {
   private var printed: [Key: [Facts.Interval]] = [:]
   /// Delays that ended before this log time are no longer tracked.
   private var horizon = Int64.min
-  private var allowance = LineAllowance()
-  private var folded: Folded?
+  private var allowance = LineAllowance<Folded>.generous
 
   /// Whether a line will become due by the passing of time alone.
-  var hasDeferredLine: Bool { folded != nil }
+  var hasDeferredLine: Bool { allowance.hasFolded }
 
   init(thresholdMs: Int64) { self.thresholdMs = thresholdMs }
 
@@ -43,11 +42,13 @@ package struct LateChangeFeed {
     var lines: [OperationFeed.Line] = []
     for delay in takeNew(from: diagnosis, at: moment).sorted(on: \.end, by: <) {
       lines += flush(at: delay.end)
-      if allowance.take(at: delay.end) {
-        lines.append((.lateChange(delay), delay.end))
-      } else {
-        fold(delay)
+      let isAllowed = allowance.take(at: delay.end) { earlier in
+        var counts = earlier ?? Folded()
+        counts.count += 1
+        counts.longestMs = max(counts.longestMs, delay.milliseconds)
+        return counts
       }
+      if isAllowed { lines.append((.lateChange(delay), delay.end)) }
     }
     return lines + flush(at: moment.clock ?? .max)
   }
@@ -82,19 +83,10 @@ package struct LateChangeFeed {
     return new
   }
 
-  private mutating func fold(_ delay: SyncDelays.Delay) {
-    var counts = folded ?? Folded(interval: Facts.Interval(from: delay.end))
-    counts.interval.to = delay.end
-    counts.count += 1
-    counts.longestMs = max(counts.longestMs, delay.milliseconds)
-    folded = counts
-  }
-
   private mutating func flush(at time: Int64) -> [OperationFeed.Line] {
-    guard let counts = folded, time >= counts.interval.start + LineAllowance.windowMs else {
-      return []
-    }
-    folded = nil
-    return [(.foldedLateChanges(counts), counts.interval.end)]
+    guard let (folded, interval) = allowance.flush(at: time) else { return [] }
+    var counts = folded
+    counts.interval = interval
+    return [(.foldedLateChanges(counts), interval.end)]
   }
 }

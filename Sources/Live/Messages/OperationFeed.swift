@@ -6,10 +6,21 @@ import Primitives
 package struct OperationFeed {
   /// Counts of the operations that got no line of their own during a storm.
   package struct Folded {
-    package var interval: Facts.Interval
+    package var interval = Facts.Interval()
     package var count = 0
     package var waiting = 0
     package var failed = 0
+    /// True if all went well.
+    package var isRoutine = true
+
+    fileprivate func counting(_ progress: OperationProgress, hasTrouble: Bool) -> Self {
+      var counts = self
+      counts.count += 1
+      counts.isRoutine = !hasTrouble
+      if progress.isWaiting { counts.waiting += 1 }
+      if progress.hasGoneWrong { counts.failed += 1 }
+      return counts
+    }
   }
 
   typealias Line = (content: FollowMessage.Content, at: Int64)
@@ -20,9 +31,8 @@ package struct OperationFeed {
   private var tracker = ChangeTracker(nil)
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
   var horizon = Int64.min
-  /// Operations with trouble have an allowance of their own.
-  private var allowances: [Bool: LineAllowance] = [:]
-  private var folded: Folded?
+  private var routine = LineAllowance<Folded>.scarce
+  private var troubled = LineAllowance<Folded>.generous
   /// The number of operations that were printed or folded.
   private(set) var count = 0
   /// Whether a line will become due by the passing of time alone.
@@ -49,14 +59,16 @@ package struct OperationFeed {
       record(progress, after: before)
       lines += flush(at: at)
       let hasTrouble = before != nil || progress.isWaiting || progress.hasGoneWrong
-      if allowances[hasTrouble, default: LineAllowance()].take(at: at) {
-        lines.append((.operation(progress), at))
-      } else {
-        fold(progress, at: at)
+      func counted(_ earlier: Folded?) -> Folded {
+        (earlier ?? Folded()).counting(progress, hasTrouble: hasTrouble)
       }
+      let isAllowed =
+        hasTrouble
+        ? troubled.take(at: at, orCount: counted) : routine.take(at: at, orCount: counted)
+      if isAllowed { lines.append((.operation(progress), at)) }
     }
     lines += flush(at: moment.clock ?? .max)
-    if folded != nil { hasDeferredLines = true }
+    if routine.hasFolded || troubled.hasFolded { hasDeferredLines = true }
     // The backlog of a disconnected node may have operations of any age.
     if moment.disconnected.isEmpty { horizon = max(horizon, moment.newest - OperationStore.window) }
     let listed = Set(facts.operations.map(\.id))
@@ -108,21 +120,12 @@ package struct OperationFeed {
         lead: lead))
   }
 
-  private mutating func fold(_ progress: OperationProgress, at time: Int64) {
-    var counts = folded ?? Folded(interval: Facts.Interval(from: time))
-    counts.interval.to = time
-    counts.count += 1
-    if progress.isWaiting { counts.waiting += 1 }
-    if progress.hasGoneWrong { counts.failed += 1 }
-    folded = counts
-  }
-
   private mutating func flush(at time: Int64) -> [Line] {
-    guard let counts = folded, time >= counts.interval.start + LineAllowance.windowMs else {
-      return []
+    [troubled.flush(at: time), routine.flush(at: time)].compactMap(\.self).map { counts, interval in
+      var counts = counts
+      counts.interval = interval
+      return (.foldedOperations(counts), interval.end)
     }
-    folded = nil
-    return [(.foldedOperations(counts), counts.interval.end)]
   }
 }
 

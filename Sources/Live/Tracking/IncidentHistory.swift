@@ -63,6 +63,7 @@ struct IncidentHistory {
     // A later line can change the ids of all members, and a remark is the same after every start.
     let alike = ended.indices.filter { index in
       guard let lead = ended[index].lead else { return false }
+      if incident.members.allSatisfy(ended[index].covers) { return true }
       if incident.isRemark { return lead.isSameKind(as: incident.lead) }
       guard incident.start <= ended[index].changedAt else { return false }
       return incident.members.contains { $0.isSame(as: lead) }
@@ -111,6 +112,7 @@ struct IncidentHistory {
       let owner = endedOwners[member.id].map { ended[$0] }
       let endedAt = (owner ?? last).changedAt
       let isLater = member.latestStart > endedAt
+      if wasSevere, member.isLoggedError, member.end <= endedAt { return false }
       let isCause = causeIDs.contains(member.id)
       guard member.severity >= .warning || isCause else { return reportsNotices && isLater }
       if member.severity > announced {
@@ -144,5 +146,15 @@ struct IncidentHistory {
     return groups.compactMap {
       $0.count == 1 ? $0[0] : LiveIncident(builder.merged($0.map(\.base)), builder)
     }
+  }
+}
+
+extension ChangeTracker.Entry {
+  /// True for an error that a fault of the cluster can cause, and that was logged only while this one lasted.
+  fileprivate func covers(_ finding: Facts.Finding) -> Bool {
+    guard finding.isLoggedError, finding.dependsOnCluster, !causes.isEmpty, let began else {
+      return false
+    }
+    return began <= finding.start && finding.end <= changedAt
   }
 }

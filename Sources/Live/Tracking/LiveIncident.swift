@@ -83,6 +83,7 @@ package struct LiveIncident: Trackable {
 
   /// Whether to announce the incident now, rather than wait for a cause that may explain it.
   func isReady(at now: Int64) -> Bool {
+    if base.isOutageNow { return true }
     if lead.isUnresolvedIssue { return now >= start + Self.issueDelayMs }
     guard hasOnlyMinorErrors else { return !isUnfolding(at: now) }
     if isEarlyWarning { return true }
@@ -92,7 +93,7 @@ package struct LiveIncident: Trackable {
   /// Whether the incident may be only the first seconds of a node problem, whose cause the next message could not give.
   func isUnfolding(at now: Int64) -> Bool {
     guard severity >= .warning, now < unfoldsUntil, base.findings.callCount == 0,
-      !lead.restsOnAnswers
+      !lead.restsOnAnswers, !base.isOutageNow
     else { return false }
     if causes.isEmpty { return lead.dependsOnCluster && !lead.isStandingRisk }
     return severity == .warning || lead.verdict < .proved

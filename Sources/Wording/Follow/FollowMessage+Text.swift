@@ -7,9 +7,8 @@ extension FollowMessage {
     package var finding: Facts.Finding
     /// Replaces the title of the finding; it is redacted, like the summary.
     package var title: Bilingual
-    /// Nil if the summary has the next step, or none is due.
-    package var advice: Message?
     package var change: FindingChange
+    /// The harm and the next step.
     package var summary: AlertSummary?
     /// The time of the message in the nodes' zone.
     package var time: String
@@ -28,13 +27,7 @@ extension FollowMessage {
 
   /// The message for a chat; nil for operations, counts and the summary, which are only printed.
   package func alert(_ options: RenderOptions) -> Alert? {
-    func both(_ word: (FollowMessageText) -> RichText) -> Bilingual {
-      Bilingual { language in
-        var options = options
-        options.language = language
-        return word(FollowMessageText(self, options)).plainText
-      }
-    }
+
     let time = TimeFormatter.second(at, of: source.diagnosis.facts)
     switch content {
     case .operation, .foldedOperations, .lateChange, .foldedLateChanges, .routine, .summary:
@@ -46,16 +39,19 @@ extension FollowMessage {
       let title = Redactor(options).both(WordingFollow.allClear.message)
       return Alert(finding: finding, title: title, change: .healed, time: time)
     case .incident(let change, let id):
-      var alert = Alert(
-        finding: change.lead.representing(incident: id, severity: change.severity),
-        title: both { $0.chatTitle(of: change) }, change: change.kind.basic, time: time)
-      let summary = both { $0.summary(of: change) }
-      if !summary.isEmpty {
-        alert.summary = AlertSummary(incidentID: id, text: summary)
-      } else if change.hasAdvice {
-        alert.advice = change.lead.advice.first
+      func both(_ part: (IncidentMessageText, Localizer) -> RichText) -> Bilingual {
+        Bilingual { language in
+          var options = options
+          options.language = language
+          let wording = Wording(source.outline, options)
+          return part(IncidentMessageText(change, in: self, wording), wording.words).plainText
+        }
       }
-      return alert
+      let details = both { text, words in text.details.joined(separator: words.gap) }
+      return Alert(
+        finding: change.lead.representing(incident: id, severity: change.severity),
+        title: both { text, _ in text.chatTitle }, change: change.kind.basic,
+        summary: details.isEmpty ? nil : AlertSummary(incidentID: id, text: details), time: time)
     }
   }
 }

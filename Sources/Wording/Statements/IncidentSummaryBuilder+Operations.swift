@@ -119,13 +119,12 @@ extension IncidentSummaryBuilder {
     let open = lag.openListings
     if lag.isStillLagging {
       guard !open.isEmpty else { return nil }
-      let listed = isLive ? WordingSummary.listedSoFar : WordingSummary.stillListed
-      return say(listed(NameList(open.map(\.node)), wording.duration(of: open)))
+      return say(.stillListed(nodes: NameList(open.map(\.node)), time: wording.duration(of: open)))
     }
     let holders = open.filter { $0.rows.count == 1 }.map(\.node)
     let neverLeft = lag.effects.filter { $0.state != .applied }.map(\.node).filter(holders.contains)
     guard neverLeft.isEmpty else { return say(.stillOnline(nodes: NameList(neverLeft))) }
-    return say(isLive ? .listedAgainNow : .listedAgain)
+    return say(.listedAgain)
   }
 
   /// When and how a lag ended.
@@ -138,7 +137,7 @@ extension IncidentSummaryBuilder {
       return words(WordingHarm.lastEnded(time: time))
     }
     if !wording.rows(of: lag.operation.subject).allSatisfy(\.isOver) {
-      return say(isLive ? .listedAgainNow : .listedAgain)
+      return say(.listedAgain)
     }
     let until = time(end) ?? "–"
     let node = lag.longestListing?.node

@@ -19,8 +19,6 @@ struct IncidentSummaryBuilder {
 
   let incident: Incident
   let wording: Wording
-  /// Whether the logs are still growing, so that their end is the present.
-  var isLive = false
   var facts: Facts { wording.facts }
   var words: Localizer { wording.words }
   var harmWording: HarmWording { HarmWording(wording) }
@@ -60,8 +58,7 @@ struct IncidentSummaryBuilder {
   func statements(_ draft: Draft) -> [Statement] {
     var draft = draft
     draft.statements = failedCalls() + dropWording.statements(on: incident) + draft.statements
-    // A live message has no list of tasks, which would name the bug.
-    if isLive { draft.add(.detail, (incident.malfunction?.bug?.sentence).map(wording.localized)) }
+
     draft.add(.state, safeToDeploy)
     draft.add(.step, nextStep())
     let order = incident.harmOrder
@@ -112,7 +109,7 @@ struct IncidentSummaryBuilder {
   // MARK: failed calls
 
   /// The number and time of the incident's failed calls, and the causes that the opening sentence does not give.
-  private func failedCalls() -> [Statement] {
+  func failedCalls() -> [Statement] {
     guard let main = incident.mainCalls?.calls else { return [] }
     let all = incident.findingsOnCalls
     var text = failedCallCount
