@@ -173,6 +173,11 @@ struct IncidentMessageText {
       let steps = [builder.nextStep(), builder.safeToDeploy].compactMap(\.self)
       if steps.contains(where: { !$0.isEmpty }) { return steps.joined(separator: words.gap) }
     }
+    // The rest of the advice for an issue is about its command, which a message does not have.
+    if case .issue(let issue) = change.lead.origin, let incident = change.incident?.base {
+      let step = IncidentSummaryBuilder(incident: incident, wording: wording).step(for: issue)
+      return step.map { words(WordingSummary.next(step: $0)) } ?? RichText()
+    }
     guard let advice = change.lead.advice.first, let first = words.clauses(of: advice).first
     else { return RichText() }
     let rest = Sentences.split(formatted: wording.localized(advice)).dropFirst()

@@ -85,7 +85,7 @@ extension IncidentSummaryBuilder {
     return firstSentence(of: problem.advice.first)
   }
 
-  private func step(for issue: Facts.UnresolvedIssue) -> RichText? {
+  func step(for issue: Facts.UnresolvedIssue) -> RichText? {
     let what = name(issue.subject)
     if issue.isLag {
       let step = hasRaftOutage ? WordingSummary.checkRaftPort : WordingSummary.keepRunning
