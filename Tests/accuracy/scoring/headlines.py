@@ -3,9 +3,10 @@
 import re
 from typing import NamedTuple
 
-from .messages import HEADLINE
 from .tool import ToolError
 
+# The first line of a message: its time, severity and label.
+HEADLINE = re.compile(r"^\S+ +(INFO|NOTICE|WARNING|CRITICAL) +(taken back|\w+).*", re.M)
 BEGINNINGS = ("new", "over")
 
 _CLOCK = r"\d\d:\d\d:\d\d"

@@ -14,14 +14,14 @@ from itertools import groupby
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from . import printed
+from .headlines import HEADLINE as HEADLINE
 from .logs import GC_STAMP, epoch_ms
 from .replay import EXIT_TIMEOUT_SECONDS, Record, prepare
 from .suite import Context, Options, Result
 from .tool import ToolError
 from .truth.capture import Capture
 
-# The first line of a message: its time, severity and label.
-HEADLINE = re.compile(r"^\S+ +(INFO|NOTICE|WARNING|CRITICAL) +(taken back|\w+).*", re.M)
 PROGRESS_LINE = re.compile(r"^(\S+): read up to (\S+Z)\n", re.M)
 # The first report needs some lines of each node.
 HEAD_START_SECONDS = 30
@@ -35,21 +35,22 @@ HELD_REPORT_SECONDS = 3
 def score(context: Context, options: Options) -> Result:
     """Options: `capture`, and `step`, the seconds of log time between two reports.
 
-    pages       messages of severity warning or critical, including those that announce an end
+    pages       messages of severity warning or critical, including those that announce an end,
+                but not the one with which an incident rises to critical
     taken-back  messages of any severity that retract an earlier one
     notices     messages of a lower severity
     """
     capture = Capture(context.capture(options["capture"]))
-    headlines = list(HEADLINE.finditer(play(context, capture, options["step"])))
-    pages = [one for one in headlines if one[1] in ("WARNING", "CRITICAL")]
-    retractions = [one for one in headlines if one[2] == "taken back"]
+    messages = printed.dated(capture, play_timed(context, capture, options["step"]))
+    pages = [one.headline for one in printed.counted_pages(messages)]
+    retractions = [one.headline for one in messages if one.headline.label == "taken back"]
     return Result(
         {
             "pages": len(pages),
             "taken-back": len(retractions),
-            "notices": len(headlines) - len(pages),
+            "notices": sum(not one.headline.is_page for one in messages),
         },
-        [f"pages: {one[0]}" for one in pages] + [f"taken-back: {one[0]}" for one in retractions],
+        [f"pages: {one.line}" for one in pages] + [f"taken-back: {one.line}" for one in retractions],
     )
 
 
@@ -65,11 +66,17 @@ def play_timed(
     begin: int | None = None,
     omitted_files: Collection[str] = (),
     extra: Iterable[str] = (),
+    end: int | None = None,
 ) -> list[tuple[int, str]]:
-    """Like `play`, in pieces of whole lines, each with the true time at which its step ended."""
+    """Like `play`, in pieces of whole lines, each with the true time at which its step ended.
+
+    The logs stop growing at the moment `end`.
+    """
     with TemporaryDirectory(prefix="nacoscope-messages-") as temporary:
         work = Path(temporary)
         records = [one for one in prepare(capture, work) if one.file.name not in omitted_files]
+        if end:
+            records = [one for one in records if one.seconds < end / 1000]
         start = begin / 1000 if begin else capture.start / 1000 + HEAD_START_SECONDS
         steps = groupby(records, lambda one: max(-1, (one.seconds - start) // step_seconds))
         newest = _append(next(steps)[1], capture.clock_steps)

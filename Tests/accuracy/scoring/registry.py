@@ -2,8 +2,8 @@
 
 from . import (
     agreement, api, episodes, failed_calls, field, first_screen, generated, guesses, habits, harm,
-    kept, kubernetes, messages, outside, pager, parts, present_state, questions, releases, replay,
-    report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
+    kept, kubernetes, messages, outages, outside, pager, parts, present_state, questions, releases,
+    replay, report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
@@ -27,6 +27,7 @@ SCORERS: dict[str, Scorer] = {
     "episodes": episodes.score,
     "followed-step": followed_step.score,
     "episode-messages": followed_messages.score,
+    "outages": outages.score,
     "without": without.score,
     "parts": parts.score,
     "habits": habits.score,

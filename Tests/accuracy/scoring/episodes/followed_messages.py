@@ -3,9 +3,10 @@
 from collections import Counter
 from pathlib import Path
 
-from .. import headlines, messages
+from .. import messages
 from ..headlines import BEGINNINGS
 from ..pager.troubles import DIFFER_MS
+from ..printed import counted_pages, dated
 from ..suite import Context, Options, Result
 from ..tally import Tally, over_captures
 from ..truth.cluster import Truth
@@ -44,7 +45,8 @@ def judge(truth: Truth, output: list[tuple[int, str]]) -> Tally:
     # Having none of these is an answer too.
     for measure in ("pages", "repeats", "reopened"):
         tally.check(measure, True)
-    printed = _messages(truth, output)
+    printed = dated(truth, output)
+    counted = counted_pages(printed)
     incidents, reopened = group(printed)
     for text, count in Counter(one.headline.text for one in printed).items():
         tally.add("repeats", 1, count, f"{count} times: {text}")
@@ -59,9 +61,10 @@ def judge(truth: Truth, output: list[tuple[int, str]]) -> Tally:
     for episode in all_episodes:
         own = [one for one in printed if episode_at(_attributed_at(one)) == episode]
         pages = [one for one in own if one.headline.is_page]
-        tally.sample("most", len(pages))
-        tally.details.append(f"most: {episode.name} has {len(pages)}")
-        for page in pages:
+        own_counted = [one for one in pages if one in counted]
+        tally.sample("most", len(own_counted))
+        tally.details.append(f"most: {episode.name} has {len(own_counted)}")
+        for page in own_counted:
             tally.check("pages", False, f"{episode.name}: {page.headline.line}")
         harm = (one for one in listings if episode_at(1000 * one.begin + DIFFER_MS) == episode)
         if first_harm := next(harm, None):
@@ -71,22 +74,6 @@ def judge(truth: Truth, output: list[tuple[int, str]]) -> Tally:
         if episode.name == "rolling_restart":
             _check_restart(tally, episode, [one for one in incidents if one.messages[0] in own])
     return tally
-
-
-def _messages(truth: Truth, output: list[tuple[int, str]]) -> list[Message]:
-    """Messages give times of day in the zone of the logs. No capture spans midnight."""
-    start = truth.local_time(truth.nodes[0], truth.start)
-    midnight = 1000 * int(start.replace(hour=0, minute=0, second=0).timestamp())
-    return [
-        Message(
-            one,
-            moment,
-            midnight + 1000 * one.began,
-            None if one.ended is None else midnight + 1000 * one.ended,
-        )
-        for moment, text in output
-        for one in headlines.parse(text)
-    ]
 
 
 def _attributed_at(message: Message) -> int:
