@@ -21,7 +21,7 @@ extension OperationRules {
     add(businessError(facts))
     add(missedTarget(facts, about, clusterState.names))
     if operation.kind.hides {
-      let back = comeBack(facts, causes, about)
+      let back = comeBack(facts, causes, about, now: clusterState.now)
       // If the record expired while the instance was registered, do not also report it as forgotten by design.
       if expired == nil || back?.rule != .offlineForgotten { add(back) }
       add(noEffect(facts, causes))
@@ -154,7 +154,7 @@ extension OperationRules {
 
   /// The finding for an instance that reappeared after its offline or removal.
   private func comeBack(
-    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis
+    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis, now: Instant
   ) -> Finding? {
     let operation = facts.operation
     let returned = facts.returned
@@ -211,8 +211,11 @@ extension OperationRules {
     if best.rule == .heartbeatAfterOffline {
       let refused = facts.beats.filter(\.unknown).count
       if refused > 0 { finding.measured[.beats] = Int64(refused) }
-      finding.variant = facts.isStillRunning ? .address : returned.isEmpty ? .unseen : .main
-      if facts.isStillRunning { finding.healed = true }
+      if facts.isStillRunning {
+        (finding.variant, finding.healed) = (.address, true)
+      } else if returned.isEmpty {
+        describeUnlistedReturn(in: &finding, facts, now: now)
+      }
     }
     if best.cause.because == .shownBeforeRaftCaughtUp { finding.variant = .raft }
     if best.rule == .reregisteredAfterOffline, about.sharesAddress {
@@ -220,6 +223,22 @@ extension OperationRules {
     }
     if best.rule == .offlineForgotten { finding.variant = facts.isV1 ? .v1 : .record }
     return finding
+  }
+
+  /// Completes the finding for a registration by a heartbeat that no list shows, or none yet.
+  ///
+  /// The access log has whole seconds, so a live run sees the registration before the lists that follow from it.
+  private func describeUnlistedReturn(
+    in finding: inout Finding, _ facts: OperationFacts, now: Instant
+  ) {
+    guard let post = facts.compensation?.post ?? facts.posts.first,
+      facts.isApplied || now - post.ended <= facts.limit
+    else {
+      finding.variant = .unseen
+      return
+    }
+    finding.affected = [post.node]
+    finding.measured[.backAfterMs] = max(0, post.began - facts.span.to)
   }
 
   /// True if a single in-flight heartbeat brought the instance back, so that it will expire again.

@@ -64,6 +64,16 @@ struct RemovalTests {
     #expect(verdicts.findings.first?.affected == verdicts.clusterState.servers)
   }
 
+  @Test("Before the lists show the return, an applied removal is not called unapplied")
+  func returnNotYetListed() throws {
+    var scene = Self.deleted()
+    scene.beat(2, "orders", Self.a, at: 36.2, unknown: true)
+    scene.post(2, "orders", Self.a, by: .client("10.0.1.21"), at: 36.4)
+    let finding = try #require(scene.judged(to: 37).findings(.heartbeatAfterOffline).first)
+    #expect(finding.variant == .main && finding.severity == .critical)
+    #expect(finding.affected.count == 1 && finding.measured[.backAfterMs, default: 0] > 0)
+  }
+
   @Test("A single in-flight heartbeat after a deregistration is a warning")
   func inFlight() {
     var scene = Self.deleted(by: .client("10.0.1.21"))
