@@ -23,6 +23,7 @@ package enum MetricsReport {
       "Findings and node problems that --known lists; they count as neither findings nor tasks.",
       Double(whole.facts.known.reduce(0) { $0 + $1.matches.count }))
     addInstances(of: facts, to: &file)
+    addDrops(of: facts, to: &file)
     addMembers(of: facts, to: &file)
     addSync(of: facts, since: end - recentSyncMs, to: &file)
     addFailedCalls(of: facts, since: end - recentCallsMs, to: &file)
@@ -85,6 +86,18 @@ package enum MetricsReport {
     file.add(
       "disagreeing_instances", "Instances that one node lists and another does not.", labels,
       services.map { (name($0.subject), Double($0.disputed)) })
+  }
+
+  private static func addDrops(of facts: Facts, to file: inout MetricsFile) {
+    let drops = facts.findings.filter(\.isOngoingDrop)
+    file.add(
+      "dropped_instances", "Instances that a fault cut off, and that may still run; a minimum.",
+      Double(drops.flatMap(\.instances).count { $0.subject.service != nil }))
+    let missing = facts.wrongListings.filter { $0.isCertain && $0.whileEmpty?.isOver == false }
+    let services = drops.flatMap(\.emptyServices) + missing.map(\.subject)
+    file.add(
+      "emptied_services", "Services that a fault has left without a healthy instance on some node.",
+      Double(Set(services.map(\.serviceOnly)).count))
   }
 
   private static func addMembers(of facts: Facts, to file: inout MetricsFile) {

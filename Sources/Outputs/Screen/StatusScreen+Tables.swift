@@ -52,13 +52,22 @@ extension StatusScreen {
     let ofMembers =
       [columns.map { words($0.title) }]
       + names.map { name in columns.map { members[name].flatMap($0.cell) ?? "–" } }
-    // The last columns are dropped first, and answers have no lines or delays.
+    // Answers have no lines or delays.
     let place = facts.areMembersWell && facts.input != .answers ? titles.count : 2
     let cells = zip([titles.map { words($0) }] + rows.map(\.cells), ofMembers).map {
       Array($0.prefix(place)) + $1 + $0.dropFirst(place)
     }
-    let layouts = (0...3 + columns.count).lazy.map { count in
-      cells.map { Array($0.dropLast(count)) }
+    // The last columns are dropped first; during a delay the version is, and the delay stays.
+    var dropOrder = Array(cells[0].indices.dropFirst(2).reversed())
+    if delays.values.contains(where: \.isSlow) {
+      let headings = cells[0].map(\.plainText)
+      let version = headings.firstIndex(of: words(WordingMembers.version).plainText)
+      let delay = headings.firstIndex(of: words(WordingScreen.syncDelay).plainText)
+      dropOrder = dropOrder.filter { $0 != delay }.prioritizing { $0 == version }
+    }
+    let layouts = (0...dropOrder.count).lazy.map { [dropOrder] count in
+      let kept = cells[0].indices.filter { !dropOrder.prefix(count).contains($0) }
+      return cells.map { row in kept.map { row[$0] } }
     }
     var section = firstFitting(layouts, for: .nodes, of: rows.count, writer)
     section.focus = rows.indices.max { rows[$0].urgency < rows[$1].urgency } ?? 0

@@ -166,14 +166,14 @@ package struct StatusScreen {
     if let obstacle = obstacle(context) { sentences.append(words(obstacle)) }
     if !tasks.isEmpty { sentences.append(words(WordingScreen.taskCount(count: tasks.count))) }
     let isClear = sentences.isEmpty && document.isClear
-    let isDisputed = document.verdict.hasDisagreement
+    let isHarmed = document.verdict.hasDisagreement || document.verdict.hasDrops
     let verdict = wording.localized(document.verdict.headline)
-    sentences.insert(verdict, at: isDisputed ? 0 : sentences.count)
+    sentences.insert(verdict, at: isHarmed ? 0 : sentences.count)
     let text = sentences.joined(separator: words.gap)
     let time = [document.asOf, age(of: at, context)].joined(separator: words.comma)
     let scope = RichText.toned([time, document.cluster].joined(separator: " · "), .faint)
     if isClear { return (.toned(.strong("✓ " + text), .shown), [scope]) }
-    let isCritical = isDisputed || wording.tasks.contains(where: \.isCertain)
+    let isCritical = isHarmed || wording.tasks.contains(where: \.isCertain)
     return (.toned(.strong("● " + text), isCritical ? .critical : .warning), [scope])
   }
 
@@ -218,11 +218,14 @@ package struct StatusScreen {
   ) -> ScreenSection {
     var heading = RichText.strong(words(title))
     if entries.isEmpty, let ifEmpty { heading += "  " + words(ifEmpty) }
-    // The last cell of a line is kept for the ellipsis.
-    let narrow = textWriter(width: writer.width - 1)
     return ScreenSection(
       list: list, heading: writer.line(heading), count: entries.count,
-      entry: { narrow.wrapped(entries[$0], indent: 2) }, hasTitle: true)
+      entry: { entryLines(entries[$0], writer) }, hasTitle: true)
+  }
+
+  private func entryLines(_ entry: RichText, _ writer: TextWriter) -> [String] {
+    // The last cell of a line is kept for the ellipsis.
+    textWriter(width: writer.width - 1).wrapped(entry, indent: 2)
   }
 
   private func taskSection(_ writer: TextWriter) -> ScreenSection {
@@ -234,7 +237,7 @@ package struct StatusScreen {
   }
 
   private func operationSection(_ writer: TextWriter) -> ScreenSection {
-    let lines = operations.map { line($0, width: writer.width) }
+    let lines = operations.map { line($0, writer) }
     var section = section(.operations, .operations, lines, ifEmpty: emptyText, writer)
     section.baseHeight = 3
     section.focus = operations.firstIndex(where: \.isWaiting) ?? 0
@@ -256,17 +259,30 @@ package struct StatusScreen {
   }
 
   /// The line of an operation; if its end may be cut off, the nodes that lag come first.
-  private func line(_ progress: OperationProgress, width: Int) -> RichText {
-    var operation = progress.operation
-    let start = RichText.toned(operation.began.map(shortTime) ?? "–", .faint) + " "
-    let line = start + OperationProgressLine(wording).line(progress)
-    guard TextColumns.width(line.plainText) > width else { return line }
-    let effects = zip(operation.effects, progress.states)
-    let lacking = effects.filter { $1.isLacking }.map(\.0)
-    let others = effects.filter { !$1.isLacking }.map(\.0)
-    operation.effects = lacking + others.prioritizing { $0.lag != nil }
-    let reordered = OperationProgress(operation, now: facts.span.to) ?? progress
-    return start + OperationProgressLine(wording).line(reordered)
+  private func line(_ progress: OperationProgress, _ writer: TextWriter) -> RichText {
+    let start = RichText.toned(progress.operation.began.map(shortTime) ?? "–", .faint) + " "
+    let full = start + OperationProgressLine(wording).line(progress)
+    guard entryLines(full, writer).count > 1 else { return full }
+    func text(with effects: [Facts.NodeEffect]) -> RichText {
+      var operation = progress.operation
+      operation.effects = effects
+      let changed = OperationProgress(operation, now: facts.span.to) ?? progress
+      return OperationProgressLine(wording).line(changed)
+    }
+    let effects = zip(progress.operation.effects, progress.states)
+    let lacking = effects.filter { $1.isLacking }
+    let others = effects.filter { !$1.isLacking }.map(\.0).prioritizing { $0.lag != nil }
+    let upToOthers = start + text(with: lacking.map(\.0))
+    guard !lacking.isEmpty, entryLines(upToOthers, writer).count > 1 else {
+      return start + text(with: lacking.map(\.0) + others)
+    }
+    // The name of the instance leaves no room for them on the first line.
+    let marks = lacking.map { effect, state -> RichText in
+      let mark: RichText =
+        state == .waiting ? .toned(words(WordingFollow.waiting), .warning) : .toned("✗", .trouble)
+      return "\(words(effect.node)) \(mark)"
+    }
+    return start + marks.joined(separator: " ") + " · " + text(with: lacking.map(\.0) + others)
   }
 }
 

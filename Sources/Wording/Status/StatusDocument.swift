@@ -127,8 +127,15 @@ package struct StatusDocument {
     let advised = Set(problems.flatMap(\.findings))
     let malfunctions = facts.malfunctions.filter { $0.restsOnAnswers || !advised.contains($0.id) }
     return limited(
-      problems.map { warning(title: $0.title, advice: $0.advice) }
+      problems.map { warning(title: $0.title, advice: $0.advice) } + emptyServiceNotes
         + (malfunctions + facts.risks).map { warning(title: $0.title, advice: $0.advice) })
+  }
+
+  /// Sentences that name the services that a fault has emptied.
+  private var emptyServiceNotes: [RichText] {
+    guard verdict.hasDrops else { return [] }
+    return wording.incidents.flatMap(DropWording(wording: wording).statements)
+      .filter { $0.harmKind == .empty }.map { wording.paragraph([$0]) }
   }
 
   /// The title and the first advice of a risk or a node problem.

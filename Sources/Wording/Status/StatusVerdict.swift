@@ -10,6 +10,8 @@ package struct StatusVerdict: Sendable {
   package let headline: Message
   /// True if nodes or consumers disagree about an instance, which may be one without a row.
   package private(set) var hasDisagreement = false
+  /// True if instances that a fault cut off are still dropped, on which the nodes may well agree.
+  package private(set) var hasDrops = false
   /// Sentences about what is missing for an answer, or from the table.
   private(set) var doubts: [Message] = []
   /// The nodes and consumers that contradict the expectation.
@@ -37,10 +39,14 @@ package struct StatusVerdict: Sendable {
       callsUntil = check.callsUntil
     } else {
       let check = AgreementCheck(facts, query)
-      outcome = check.outcome
-      headline = Self.headline(of: check, in: facts)
+      let drops = Self.sentencesOnDrops(in: facts.withoutKnown, query)
+      outcome = check.outcome == .yes && !drops.isEmpty ? .no : check.outcome
       hasDisagreement = check.hasDisagreement
-      doubts = Self.gaps(in: facts)
+      hasDrops = !drops.isEmpty
+      let ofCheck = Self.headline(of: check, in: facts)
+      let sentences = hasDrops && Self.yieldsToDrops(check) ? drops : [ofCheck] + drops
+      headline = sentences[0]
+      doubts = Array(sentences.dropFirst()) + Self.gaps(in: facts)
       doubts += check.lags.prefix(Self.maxNames).map(\.text)
       doubts += check.wrongListings.prefix(Self.maxNames).map { Self.sentence(on: $0).message }
     }
@@ -65,6 +71,34 @@ package struct StatusVerdict: Sendable {
     case .noDisagreement: text(.noDisagreement)
     case .agree: text(.agree)
     case .agreedUntilShutdown: text(.agreed)
+    }
+  }
+
+  /// True if the conclusion sounds calm, or names a fault without its harm.
+  private static func yieldsToDrops(_ check: AgreementCheck) -> Bool {
+    if case .memberProblem = check.conclusion { return true }
+    return check.outcome == .yes
+  }
+
+  /// For each fault that keeps selected instances dropped: its title, and the numbers of instances and empty services.
+  private static func sentencesOnDrops(in facts: Facts, _ query: StatusQuery) -> [Message] {
+    let names = [query.what, query.service].compactMap(\.self)
+      .filter { !facts.nodes.map(\.id).contains($0) }
+    func isSelected(_ subject: Facts.Subject) -> Bool {
+      subject.service != nil && names.allSatisfy(subject.names.contains)
+    }
+    return facts.findings.filter(\.isOngoingDrop).compactMap { finding in
+      let dropped = finding.instances.count { isSelected($0.subject) }
+      let empty = finding.emptyServices.count(where: isSelected)
+      guard dropped + empty > 0 else { return nil }
+      let fault = facts.nodeProblems.first { $0.findings.contains(finding.id) }
+      var text = fault?.title ?? finding.title
+      if dropped > 0 {
+        let number = finding.hasUnnamedInstances ? WordingDrops.atLeast : WordingDrops.exactly
+        text = WordingDrops.title(count: Counted(number(dropped), dropped), what: text).message
+      }
+      if empty > 0 { text = WordingDrops.andEmpty(count: empty, what: text).message }
+      return WordingCalls.withStop(what: text).message
     }
   }
 

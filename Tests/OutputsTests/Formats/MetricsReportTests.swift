@@ -36,6 +36,19 @@ struct MetricsReportTests {
     #expect(series("open", report) == [" 0"] && series("known", report) == [" 1"])
   }
 
+  @Test("an outage counts at once, and a service that its owner stopped does not") func drops() {
+    var report = Facts()
+    report.instanceCounts = InstanceCounts(services: [service("stopped", listed: 0)])
+    #expect(series("emptied_services", report) == [" 0"] && series("open", report) == [" 0"])
+    report.addOutage()
+    #expect(series("dropped_instances", report) == [" 2"])
+    #expect(series("emptied_services", report) == [" 1"])
+    #expect(series("tasks", report).contains(#"{severity="critical"} 1"#))
+    report.findings[0].healed = nil
+    #expect(series("dropped_instances", report) == [" 0"])
+    #expect(series("emptied_services", report) == [" 0"])
+  }
+
   @Test("series over the limit are merged, and still cross a threshold") func limit() {
     var report = Facts()
     let many = (0..<MetricsFile.maxSeries + 3).map { service("s\($0)", listed: 0, disputed: 1) }

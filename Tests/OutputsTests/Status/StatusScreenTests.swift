@@ -6,6 +6,7 @@ import Testing
 @testable import Diagnosis
 @testable import Documents
 @testable import Outputs
+@testable import Wording
 
 @Suite("The screen of status --watch")
 struct StatusScreenTests {
@@ -74,8 +75,8 @@ struct StatusScreenTests {
         "  SERVICE  INSTANCE       nacos-1  nacos-2  nacos-3",
         "  billing  10.4.0.1:9000  offline  offline  ONLINE",
         "OPEN TASKS", "> To do: 1 service has no online instance: pay", "LATEST OPERATIONS",
-        "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3",
-        "    waiting",
+        "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-3 waiting nacos-1 ✓ nacos-2",
+        "    ✓",
         "q: quit  ?: help  /: filter  ↑↓: move  Tab: next list  Enter: open task",
       ])
   }
@@ -228,6 +229,51 @@ struct StatusScreenTests {
     link.degradations = [SyncDegradation(failureAt: Self.end - secondsAgo * 1_000)]
     report.sync = [link]
     #expect(lines(report).contains { $0.hasPrefix("  nacos-2") && $0.hasSuffix(text) })
+  }
+
+  @Test("a delay keeps its column beside a faulty member, and the version gives way")
+  func delayColumn() {
+    var report = report()
+    report.members = report.nodes.map { node in
+      var member = Facts.Member(node: node.id)
+      (member.version, member.role, member.term) = ("2.3.2", .behind, 12)
+      member.seenAs = [("nacos-1", .unknown)]
+      return member
+    }
+    let lines = lines(report)
+    #expect(lines.contains { $0.contains("Raft") && $0.contains("SYNC DELAY") })
+    #expect(lines.contains { $0.hasPrefix("  nacos-3") && $0.contains("at least 21 s") })
+    #expect(!lines.contains { $0.contains("Version") })
+  }
+
+  @Test("a node that waits is on the first line of its operation", arguments: 1...60)
+  func waitingNode(nameLength: Int) {
+    let report = report(instances: 40, service: String(repeating: "s", count: nameLength))
+    #expect(lines(report).contains { $0.hasPrefix("  14:") && $0.contains("nacos-3 waiting") })
+  }
+
+  @Test("dropped instances and empty services lead, although the nodes agree")
+  func drops() {
+    var report = report(lags: false)
+    report.addOutage()
+    let counts = "2 instances dropped, 1 service empty."
+    #expect(lines(report).prefix(2).joined(separator: " ").contains(counts))
+    #expect(lines(report)[0].hasPrefix("●"))
+    func outcome(_ query: StatusQuery) -> StatusOutcome {
+      StatusVerdict(report, query, expecting: nil).outcome
+    }
+    #expect(outcome(.init()) == .no && outcome(.init(what: "pay")) == .no)
+    #expect(outcome(.init(what: "billing")) == .yes)
+    report.findings[0].healed = nil
+    #expect(outcome(.init()) == .yes && !lines(report).joined().contains(counts))
+  }
+
+  @Test("a disagreement does not hide the drops")
+  func dropsAndDisagreement() {
+    var report = report()
+    report.addOutage()
+    #expect(lines(report)[0].hasPrefix("● The nodes disagree"))
+    #expect(lines(report)[2].hasSuffix("2 instances dropped, 1 service empty."))
   }
 
   @Test("a filter also selects the operations")
