@@ -61,6 +61,7 @@ RunWords:
   stoppable: {en: '{activity.en}; press Ctrl-C to stop', zh: '{activity.zh}；按 Ctrl-C 结束'}
   date: {en: 'date: {date}', zh: '日期：{date}'}
   readUpTo: {en: '{node}: read up to {time}', zh: '{node}：已读到 {time}'}
+  waitsForPath: {en: '{problem.en}; waiting for it', zh: '{problem.zh}；继续等待'}
   waitsLonger:
     en: 'log lines often arrive late, so findings now wait {seconds} s for them (--wait)'
     zh: '日志行多次迟到：从现在起等待 {seconds} 秒再下结论（--wait）'

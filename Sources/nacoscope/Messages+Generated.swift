@@ -42,6 +42,7 @@ enum RunWords {
   static func `stoppable`(activity: Bilingual) -> Bilingual { Bilingual("\(activity.en); press Ctrl-C to stop", "\(activity.zh)；按 Ctrl-C 结束") }
   static func `date`(date: some CustomStringConvertible) -> Bilingual { Bilingual("date: \(date)", "日期：\(date)") }
   static func `readUpTo`(node: some CustomStringConvertible, time: some CustomStringConvertible) -> Bilingual { Bilingual("\(node): read up to \(time)", "\(node)：已读到 \(time)") }
+  static func `waitsForPath`(problem: Bilingual) -> Bilingual { Bilingual("\(problem.en); waiting for it", "\(problem.zh)；继续等待") }
   static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
   static func `problemsOver`(counts: Bilingual) -> Bilingual { Bilingual("Problems in the existing logs that are over: \(counts.en). Open and new problems follow.\n", "此前的日志中已结束的问题：\(counts.zh)；以下只报告仍在持续的和新出现的。\n") }
   static var `shortRetention`: Bilingual { Bilingual("--retention must be at least 1h", "--retention 至少为 1h") }

@@ -170,6 +170,8 @@ extension LiveRun {
   package struct FindingsSnapshot {
     /// Changes with the state of a finding or the progress of an operation.
     package let hash: Int
+    /// The same as `LiveRun.alarmHash`.
+    package let alarmHash: Int
     let standing: [Finding]
     /// The provisional results of the open operations.
     let pending: [OperationResult]
@@ -182,12 +184,26 @@ extension LiveRun {
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
     let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
     let operations = analyzer.detectors.operations.fingerprint(pending: pending)
-    let pods = plan.pods?.outages.hashValue ?? 0
-    let observed =
-      analyzer.clusterState.observations.revision &+ analyzer.clusterState.listingRevision
-    let hash = standing.reduce(operations &+ pods &+ observed) { $0 &+ $1.fingerprint }
+    let alarms = alarmHash(standing: standing)
+    let hash = standing.reduce(operations &+ alarms) { $0 &+ $1.fingerprint }
     return FindingsSnapshot(
-      hash: hash &+ rejected &+ mirrors.gaps.hashValue, standing: standing, pending: pending)
+      hash: hash &+ rejected, alarmHash: alarms, standing: standing, pending: pending)
+  }
+
+  /// Changes with what can raise an alarm, but not with operations that go well.
+  ///
+  /// That is the signs of node problems and of wrong listings, warnings, lost instances and emptied services.
+  /// - Complexity: O(findings unrelated to an operation + changes of the last seconds)
+  package var alarmHash: Int { alarmHash(standing: analyzer.standing) }
+
+  private func alarmHash(standing: [Finding]) -> Int {
+    let cluster = analyzer.clusterState
+    let signs = cluster.observations.revision &+ cluster.listingRevision
+    let gaps = (plan.pods?.outages.hashValue ?? 0) &+ mirrors.gaps.hashValue
+    return standing.reduce(signs &+ gaps) { hash, finding in
+      let harm = finding.instances.count + finding.emptyServices.count
+      return finding.severity >= .warning || harm > 0 ? hash &+ finding.fingerprint &+ harm : hash
+    }
   }
 
   /// Whether the checkpoint has been reached, or none was set.

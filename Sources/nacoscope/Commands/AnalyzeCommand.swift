@@ -64,10 +64,13 @@ enum AnalyzeCommand {
 
   /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped and each error's disposition.
   static func printInputProblems(
-    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    except printed: Set<Facts.InputProblem> = []
   ) {
     guard options.verbosity != .quiet else { return }
-    for problem in report.inputProblems { processEnvironment.printMessage(problem) }
+    for problem in report.inputProblems where !printed.contains(problem) {
+      processEnvironment.printMessage(problem)
+    }
     if options.verbosity == .verbose { printLogDetails(report, processEnvironment) }
   }
 
@@ -152,8 +155,10 @@ enum FollowCommand {
     }
     // After a signal, the logs may not have reached the requested time range yet.
     if processEnvironment.signal() == 0 { try UsageError.check(report, options) }
+    // The engine has printed the problems that it knows of.
+    let printed = Set(report.inputProblems)
     options.cluster?.complete(&report)
-    AnalyzeCommand.printInputProblems(report, options, processEnvironment)
+    AnalyzeCommand.printInputProblems(report, options, processEnvironment, except: printed)
     knownWarnings.warn(report, isLast: true, processEnvironment)
     // The findings are already on stdout; only `-o -` adds the report after them.
     let diagnosis = Diagnosis(report)

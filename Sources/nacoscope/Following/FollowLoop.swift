@@ -9,6 +9,7 @@ import Outputs
 ///
 /// It may run for months. Messages come from a report of what is open or recent, and only the files have the older
 /// results. Expensive steps run less often, so they use a small fraction of a core however many findings there are.
+/// Only what may raise an alarm gets more.
 struct FollowLoop: ~Copyable {
   private let options: Options
   private let session: FollowSession
@@ -29,6 +30,9 @@ struct FollowLoop: ~Copyable {
   private var hasLeftovers = false
   private var outline = AdaptiveThrottle(minIntervalMs: 40, share: 100)
   private var reports = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
+  private var alarms = AlarmPace()
+  /// The number of events analysed at the last check for alarms.
+  private var checkedEventCount = -1
   private var files = AdaptiveThrottle(
     minIntervalMs: 0, share: 100, maxUrgentIntervalMs: FollowLoop.metricsIntervalMs)
   /// The last report and the results that it lacks, until the `-o` files have been written from them.
@@ -42,6 +46,8 @@ struct FollowLoop: ~Copyable {
   private var awaitedReport: Facts?
   /// Rejected inputs that the user was already warned of.
   private var rejectedInputs: Set<InputText> = []
+  /// The unreadable paths that were named, which the end of the run does not repeat.
+  private var namedPaths: Set<InputText> = []
   /// Whether new input may have changed the `-o` files or expired a known issue.
   private var isDirty = true
   /// Whether there are `-o` files or known issues, which need updating even if no finding changed.
@@ -97,6 +103,11 @@ struct FollowLoop: ~Copyable {
     live = LiveSession(
       plan, patterns, options, session.processEnvironment, mark: position,
       differences: sections[RegistryMonitor.stateSection])
+    nameUnreadablePaths()
+    if live.monitor == nil, live.run.hasOnlyUnsupportedSources {
+      isOver = true
+      return
+    }
     if plan.streams.all.isEmpty { checkNodeNames() }
     let isService = options.runsAsService(session.processEnvironment)
     if session.processEnvironment.errIsTerminal || isService, options.verbosity != .quiet {
@@ -149,6 +160,7 @@ struct FollowLoop: ~Copyable {
     let now = MonotonicClock.milliseconds
     notice.notifyAlive(now)
     pollLogs(now)
+    nameUnreadablePaths()
     if live.run.hasCaughtUp { reportConnections() }
     if live.run.hasSettled(now: now), live.monitor?.hasSettled != false { reportChanges(now) }
     publishIfDue()
@@ -224,6 +236,20 @@ struct FollowLoop: ~Copyable {
     hasLeftovers = true
   }
 
+  /// Whether a message may become due although no finding changes.
+  private var needsUpdate: Bool {
+    reporter.needsUpdate(hasNewLines: live.run.judgedCount != reportedEventCount)
+  }
+
+  /// Looks for what may raise an alarm, which costs much less than a snapshot with its open operations.
+  private mutating func checkAlarms(_ now: Int64) {
+    guard live.run.judgedCount != checkedEventCount, alarms.isCheckDue(now) else { return }
+    checkedEventCount = live.run.judgedCount
+    let start = MonotonicClock.milliseconds
+    let hash = live.run.alarmHash
+    alarms.record(fingerprint: hash, at: now, costMs: MonotonicClock.milliseconds - start)
+  }
+
   private mutating func reportChanges(_ now: Int64) {
     if live.run.plan.countsInstances, now - reports.last >= Self.metricsIntervalMs {
       isDirty = true
@@ -232,21 +258,28 @@ struct FollowLoop: ~Copyable {
     let pause =
       isQuiet && reported != nil ? FollowLoop.idlePauseMs(afterSilenceMs: now - live.lastGrowth) : 0
     let canForget = live.run.isForgettingDue && live.run.isPastCheckpoint && !hasPendingChanges
+    checkAlarms(now)
+    let isAlarming = alarms.isReportDue(now, isAwaited: needsUpdate || hasPendingChanges)
     let mayReport =
       reports.isDue(now, urgent: true) && (outline.isDue(now, after: pause) || hasPendingChanges)
-    guard mayReport || canForget else { return }
+    guard mayReport || canForget || isAlarming else { return }
+    let start = MonotonicClock.milliseconds
     analyzedEventCount = live.run.judgedCount
     let present = outline.time { live.run.snapshot() }
+    alarms.record(fingerprint: present.alarmHash, at: now)
+    checkedEventCount = analyzedEventCount
     let isNews = present.hash != reported || hasPendingChanges
-    let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
-    guard isNews || isDirty && showsAll || isAwaited || canForget else {
+    guard isNews || isDirty && showsAll || needsUpdate || canForget || isAlarming else {
       save(now, isNews: false)
       progress?.print(live.run.newestTimestamps)
       return
     }
-    guard canForget || reports.isDue(now, urgent: isNews) else { return }
+    guard canForget || isAlarming || reports.isDue(now, urgent: isNews) else { return }
     reports.begin(MonotonicClock.milliseconds)
-    defer { reports.end() }
+    defer {
+      reports.end()
+      alarms.recordReport(from: start, to: MonotonicClock.milliseconds)
+    }
     let isUnchanged = !isNews && !isDirty && analyzedEventCount == reportedEventCount
     if !isUnchanged { awaitedReport = nil }
     let isReused = awaitedReport != nil
@@ -282,13 +315,36 @@ struct FollowLoop: ~Copyable {
     progress?.print(live.run.newestTimestamps)
   }
 
+  /// Names each path that cannot be read once, without waiting for a report, which needs logs.
+  private mutating func nameUnreadablePaths() {
+    for error in live.run.unreadablePaths {
+      let source = InputText(error.source)
+      guard namedPaths.insert(source).inserted else { continue }
+      let reason =
+        error.isUnsupportedFormat ? error.words : RunWords.waitsForPath(problem: error.words)
+      session.processEnvironment.printMessage(Facts.InputProblem(source, .error(reason)))
+    }
+  }
+
+  /// Prints the input problems of the final report, except those that `nameUnreadablePaths` has printed.
+  private func printInputProblems(of report: Facts) {
+    guard options.verbosity != .quiet else { return }
+    let named = live.run.unreadablePaths.filter { namedPaths.contains(InputText($0.source)) }
+    for problem in report.inputProblems
+    where !named.contains(where: {
+      InputText($0.source) == problem.source && problem.reason == .error($0.words)
+    }) {
+      session.processEnvironment.printMessage(problem)
+    }
+  }
+
   /// Warns once about each rejected input and incomplete copy or answer, whose lack of findings would look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Facts) {
     for problem in report.inputProblems
     where
       (problem.isRejection || problem.isFullTable || problem.isDoubt || problem.isUnsupportedFormat
       || RemoteSource.isAddress(problem.source.unredacted))
-      && rejectedInputs.insert(problem.source).inserted
+      && !namedPaths.contains(problem.source) && rejectedInputs.insert(problem.source).inserted
     {
       let parts = [problem.source.message, problem.message]
       session.processEnvironment.printMessage(parts.joined(separator: Bilingual(": ", "：")))
@@ -375,6 +431,8 @@ struct FollowLoop: ~Copyable {
     reporter.printSummary(of: diagnosis, at: moment)
     write()
     withExtendedLifetime(state) { session.alarm?.finish() }
-    return known.matched(live.run.finishedResults.completing(recent))
+    let whole = known.matched(live.run.finishedResults.completing(recent))
+    printInputProblems(of: whole)
+    return whole
   }
 }
