@@ -60,6 +60,7 @@ if $all; then
   for script in measure patterns commands; do "tools/benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done
   for script in growth consumers live; do "tools/benchmarks/$script.py" "${common[@]}" || status=1; done
   tools/benchmarks/registry.py --tool "$tool" || status=1
+  for times in 1 100; do tools/benchmarks/alarm.py --tool "$tool" --times $times || status=1; done
 fi
 # The figures count only if the report is correct.
 report=$(mktemp)
