@@ -15,7 +15,7 @@ extension NodeProblemFinder {
         }).min()
       else { continue }
       let began = max(left, up?.at ?? period.first.at)
-      guard period.last.at - began > Tolerance.oldMode else { continue }
+      guard period.last.at - began > period.allowedMs else { continue }
       // A node that logs on without these lines has left the mode.
       let isQuiet = state.lastSeen ?? now > period.last.at + Tolerance.longestStart
       let end = period.end ?? state.lastStop?.at ?? (isQuiet ? period.last.at : nil)
@@ -32,7 +32,7 @@ extension NodeProblemFinder {
     let own = cluster.oldStores.periods.last { $0.node == peer && $0.first.at <= period.last.at }
     let since = max(period.first.at, own.map { $0.end ?? .distantFuture } ?? .distantPast)
     guard since < period.last.at, state.hasV2Core, !state.isV1(at: since),
-      state.lastSeen ?? since > since + Tolerance.oldMode
+      state.lastSeen ?? since > since + period.allowedMs
     else { return nil }
     return since
   }

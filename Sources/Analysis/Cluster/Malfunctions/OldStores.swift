@@ -12,6 +12,14 @@ package final class OldStores {
     var holdings: [ServiceID: [AddressID: Steps<ProviderLife.Holding>]] = [:]
 
     package var node: NodeID { first.node }
+
+    /// The time for which the mode may last without being a problem, in ms.
+    package var allowedMs: Int64 {
+      let hasEmptiedService = holdings.values.contains { addresses in
+        !addresses.isEmpty && addresses.values.allSatisfy { $0.last.state == .absent }
+      }
+      return hasEmptiedService ? Tolerance.harmfulOldMode : Tolerance.oldMode
+    }
   }
 
   /// In time order.
