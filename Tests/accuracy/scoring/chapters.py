@@ -155,8 +155,8 @@ class _Chapter(NamedTuple):
 def _are_instances_right(cell: str, instances: list[list[Row]]) -> bool:
     if share := re.fullmatch(r"(\d+)(?: of (\d+))?", cell):
         return int(share[1]) == len(instances) <= int(share[2] or share[1])
-    cell, _, share = cell.partition(" (")
-    if share and not _are_instances_right(share.rstrip(")"), instances):
+    cell, _, note = cell.partition(" (")
+    if note and not _are_instances_right(note.rstrip(")"), instances):
         return False
     addresses = cell.split(", ")
     return len(addresses) == len(instances) and all(
