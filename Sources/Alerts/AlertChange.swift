@@ -62,7 +62,8 @@ package struct AlertChange: Sendable, Equatable {
   /// True if the finding is new or worse, false if it was resolved or retracted.
   var isFiring: Bool { kind == .new || kind == .worsened }
 
-  var isCritical: Bool { isFiring && severity == .critical }
+  /// True if it is critical, and not known to be over.
+  var isCritical: Bool { isFiring && severity == .critical && isOver != true }
 
   var size: Int {
     let texts = [title, advice, summary?.text ?? Bilingual("")]

@@ -11,7 +11,7 @@ struct AlertQueue: AlertOutbox {
   private var bytes = 0
   private var leftOut = 0
   private var pacing: AlertRateLimiter
-  /// The incidents that were sent as critical, and have not ended since.
+  /// The incidents that were sent as critical in the current storm, and have not ended since.
   private var criticalIDs: [String] = []
   /// The time at which the oldest waiting change was queued.
   private var since: Int64 = 0
@@ -26,6 +26,8 @@ struct AlertQueue: AlertOutbox {
   private static let maxAttempts = 8
   /// With more critical incidents than this, another one is part of a storm and waits its turn.
   private static let maxCriticalIDs = 10
+  /// A storm is over when nothing has been due for this long, in ms.
+  private static let quietMs: Int64 = 120_000
 
   init(_ receiver: AlertReceiver, capacityBytes room: Int = 2 << 20) {
     self.receiver = receiver
@@ -47,6 +49,8 @@ struct AlertQueue: AlertOutbox {
   }
 
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
+    // An incident that merges into another gets no end of its own, and would stay in the list for ever.
+    if changes.isEmpty, now - Self.quietMs >= pacing.next { criticalIDs = [] }
     if changes.count == sending?.changes ?? 0 { since = now }
     changes.append(change)
     bytes += change.size
@@ -113,7 +117,7 @@ struct AlertQueue: AlertOutbox {
     for change in changes[..<count] {
       bytes -= change.size
       criticalIDs.removeAll { $0 == change.id }
-      if change.isCritical, change.isOver != true, criticalIDs.count < Self.maxCriticalIDs {
+      if change.isCritical, criticalIDs.count < Self.maxCriticalIDs {
         criticalIDs.append(change.id)
       }
     }

@@ -55,7 +55,7 @@ struct MessageTests {
     let text = try #require(shown(.slack, json(changes, AlertSamples.receiver(.slack))))
     #expect(
       text.split(separator: "\n").dropFirst().filter { !$0.hasPrefix("WARNING") } == [
-        "Summary: node3 lags. Open the port.", "Summary: \(Escaping.slack("<!channel> froze."))",
+        "node3 lags. Open the port.", "\(Escaping.slack("<!channel> froze."))",
       ])
     #expect(!text.contains("<!channel>"))
   }

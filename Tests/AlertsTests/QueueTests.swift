@@ -29,6 +29,72 @@ struct QueueTests {
     #expect(queue.due == 702_000)
   }
 
+  /// A queue of ten messages a minute that a storm has slowed down to one, and the time of its last message.
+  private func slowedQueue() throws -> (AlertQueue, Int64) {
+    var queue = AlertQueue(try AlertSamples.receiver(.dingtalk))
+    var now: Int64 = 0
+    for change in (0...5).map({ AlertSamples.change($0) }) {
+      queue.add(change, now: now, wall: 0)
+      now = try send(&queue)
+    }
+    return (queue, now)
+  }
+
+  /// Delivers the next message as soon as it is due, and returns that time.
+  private func send(_ queue: inout AlertQueue) throws -> Int64 {
+    let due = try #require(queue.due)
+    #expect(queue.text(at: due - 1) == nil)
+    #expect(queue.text(at: due) != nil)
+    #expect(queue.recordOutcome(.delivered, now: due) == 0)
+    return due
+  }
+
+  @Test("a rise to critical waits only for the receiver's rate, and other changes keep their pace")
+  func rise() throws {
+    var (queue, last) = try slowedQueue()
+    queue.add(AlertSamples.change(20), now: last, wall: 0)
+    #expect(queue.due == last + 60_000)
+    queue.add(AlertSamples.change(1, .worsened, .critical), now: last + 1_000, wall: 0)
+    #expect(try send(&queue) == last + 6_000)
+    last += 6_000
+    queue.add(AlertSamples.change(1, .worsened, .critical), now: last, wall: 0)
+    queue.add(AlertSamples.change(21, .healed, .critical, isOver: true), now: last, wall: 0)
+    queue.add(AlertSamples.change(22, .new, .critical, isOver: true), now: last, wall: 0)
+    #expect(queue.due == last + 60_000)
+  }
+
+  @Test("a rise to critical does not shorten the pause after a failure") func riseAfterFailure()
+    throws
+  {
+    var (queue, last) = try slowedQueue()
+    queue.add(AlertSamples.change(1, .worsened, .critical), now: last, wall: 0)
+    last += 6_000
+    #expect(queue.text(at: last) != nil)
+    _ = queue.recordOutcome(.later(Message("down"), 600_000), now: last)
+    #expect(queue.due == last + 600_000)
+  }
+
+  @Test("a storm of critical incidents slows down, but does not delay a rise on another day")
+  func criticalStorm() throws {
+    var (queue, last) = try slowedQueue()
+    var gaps: [Int64] = []
+    for id in 100..<112 {
+      queue.add(AlertSamples.change(id, .new, .critical), now: last, wall: 0)
+      let sent = try send(&queue)
+      gaps.append(sent - last)
+      last = sent
+    }
+    #expect(gaps == Array(repeating: 6_000, count: 10) + [60_000, 60_000])
+    // An incident that merges into another never gets an end of its own.
+    last += 86_400_000
+    for id in 1...6 {
+      queue.add(AlertSamples.change(id), now: last, wall: 0)
+      last = try send(&queue)
+    }
+    queue.add(AlertSamples.change(1, .worsened, .critical), now: last, wall: 0)
+    #expect(queue.due == last + 6_000)
+  }
+
   @Test("retry delays grow to ten minutes, and the backlog is then sent as one message")
   func retries() throws {
     var queue = AlertQueue(try AlertSamples.receiver(.dingtalk))

@@ -39,12 +39,15 @@ struct IncidentMessageText {
 
   // MARK: room
 
+  /// The rows on a terminal, which also wraps a word that is longer than a line.
   private func lineCount(_ text: RichText, isHeadline: Bool = false) -> Int {
     guard !text.isEmpty else { return 0 }
     let indent = FollowMessageText.indent
     let prefix = TextColumns.padded("", isHeadline ? FollowMessageText.timeWidth : indent)
-    return TextWriter(wording.options, wrappingAt: Self.width)
-      .wrapped(text, prefix: prefix, indent: indent).count
+    var options = wording.options
+    options.colors = false
+    return TextWriter(options, wrappingAt: Self.width).wrapped(text, prefix: prefix, indent: indent)
+      .reduce(0) { $0 + (TextColumns.width($1) + Self.width - 1) / Self.width }
   }
 
   /// The text, cut until what `complete` makes of it has at most so many lines.
@@ -62,14 +65,28 @@ struct IncidentMessageText {
   /// The fullest harm that leaves room for the first sentence of the step, and as much of the step as then fits.
   private func fittingDetails(in room: Int) -> [RichText] {
     let harms = harmForms
-    let steps = Sentences.split(formatted: step)
-    let needed = steps.first.map { lineCount($0) } ?? 0
-    var harm = harms.first { lineCount($0) + needed <= room } ?? RichText()
+    var steps = Sentences.split(formatted: step)
+    func fullestHarm() -> RichText? {
+      let needed = steps.first.map { lineCount($0) } ?? 0
+      return harms.first { lineCount($0) + needed <= room }
+    }
+    if !harms.isEmpty, fullestHarm() == nil { steps = steps.prefix(1).map(withoutAside) }
+    var harm = fullestHarm() ?? RichText()
     if harm.isEmpty, let shortest = harms.last { harm = fitting(1, shortest) }
     let rest = room - lineCount(harm)
     let forms = steps.indices.reversed().map { steps[...$0].joined(separator: words.gap) }
     let step = forms.first { lineCount($0) <= rest } ?? steps.first.map { fitting(rest, $0) }
     return [harm, step ?? RichText()].filter { !$0.isEmpty }
+  }
+
+  /// The sentence without the parentheses at its end, which matter less than a whole sentence on the harm.
+  private func withoutAside(_ sentence: RichText) -> RichText {
+    let text = Sentences.withoutStop(sentence.plainText)
+    guard let last = text.last, ")）".contains(last),
+      let start = text.lastIndex(where: "(（".contains)
+    else { return sentence }
+    let kept = text[..<start].dropLast(text[..<start].last == " " ? 1 : 0)
+    return wording.asSentence(RichText(String(kept)))
   }
 
   // MARK: cause

@@ -108,7 +108,10 @@ struct APIFollowTests {
           let all = try messages()
           let title = "The instance lists of \(cluster.addresses[2]) differ"
           #expect(all.count == 2 && all.allSatisfy { $0.contains(title) }, "\(all)")
-          #expect(all.last?.contains(/healed .* 40 instances affected/) == true)
+          #expect(all.last?.contains("healed at") == true)
+          let harm = try tool.lines().drop { !$0.contains("healed at") }.dropFirst().first
+          #expect(harm?.contains("30 stopped or offline instances stayed listed") == true)
+          #expect(harm?.contains("10 running instances were missing") == true)
         }
       }
     }

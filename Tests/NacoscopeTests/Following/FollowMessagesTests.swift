@@ -2,6 +2,7 @@ import Foundation
 import Input
 import Pipeline
 import Outputs
+import Primitives
 import Testing
 
 @Suite("The messages of follow while real logs grow")
@@ -59,6 +60,59 @@ struct FollowMessagesTests {
     let warning = try #require(
       all.first { $0.text.contains("CRITICAL") && $0.text.contains("node1") })
     #expect(TimeFormatter.time(warning.reached, offsetMinutes: 480) < "14:47:32")
+  }
+
+  /// The messages about incidents at the end of a fixture.
+  private func incidentMessages(_ report: Facts) -> [FollowMessage] {
+    var (feed, messages) = (FollowFeed(), [FollowMessage]())
+    _ = feed.update(
+      Diagnosis(report), at: FollowMoment(of: report, isLast: true),
+      deliver: {
+        if case .incident = $0.content { messages.append($0) }
+        return true
+      })
+    return messages
+  }
+
+  @Test(
+    "a message has at most five lines of 80 columns and no sentence twice, and a chat gets its harm and step",
+    arguments: Fixture.all, Language.allCases)
+  func brevity(_ fixture: Fixture, _ language: Language) throws {
+    let messages = incidentMessages(fixture.report)
+    #expect(!messages.isEmpty || fixture.report.findings.allSatisfy { $0.severity < .warning })
+    var plain = RenderOptions()
+    plain.language = language
+    var wrapping = plain
+    (wrapping.wraps, wrapping.width) = (true, 80)
+    for message in messages {
+      let text = message.text(wrapping)
+      let lines = text.split(separator: "\n").map(String.init)
+      #expect(lines.count <= 5 && lines.allSatisfy { TextColumns.width($0) <= 80 }, "\(text)")
+
+      let alert = try #require(message.alert(plain))
+      let details = message.text(plain).split(separator: "\n").dropFirst()
+        .flatMap { Sentences.split(String($0.dropFirst(2))) }
+      let sentences = ([language.pick(alert.title)] + details).map { Sentences.withoutStop($0) }
+      #expect(Set(sentences).count == sentences.count, "\(text)")
+
+      // Only the bug and the place of the log line are left to the terminal.
+      let inChat = Sentences.split(alert.summary.map { language.pick($0.text) } ?? "")
+      #expect(details.starts(with: inChat), "\(inChat) in \(text)")
+      let rest = details.dropFirst(inChat.count)
+      #expect(rest.allSatisfy { $0.contains(/:\d+|#\d+|Nacos/) }, "\(rest) in \(text)")
+    }
+  }
+
+  @Test("the step loses its aside before the harm is cut") func wholeHarm() throws {
+    let message = try #require(
+      incidentMessages(Fixture("failed-calls").report).first {
+        $0.text(RenderOptions()).contains("[failed-calls")
+      })
+    #expect(
+      message.text(RenderOptions()).split(separator: "\n").dropFirst() == [
+        "  10.77.0.113:8080 (the likely target) stopped at 05:19:03 and Nacos dropped it within 1 s.",
+        "  Next step: check the network and any proxy between app-web and Nacos.",
+      ])
   }
 
   @Test("a healthy cluster gets one line per operation, and nothing else") func healthy() throws {

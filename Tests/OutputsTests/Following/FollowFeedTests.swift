@@ -8,126 +8,31 @@ import Testing
 @testable import Outputs
 @testable import Wording
 
-/// A report that a test edits between the updates of a feed; times are seconds after 10:00:00 UTC.
-private struct Scenario {
-  var feed = FollowFeed()
-  var report = Facts()
-  /// The time of the last line, if the logs have stopped.
-  var silentSince: Int64?
-  var alerts: [FollowMessage.Alert] = []
-
-  init() {
-    report.nodes = ["a", "b", "c"].map { name in
-      var (node, log) = (Facts.Node(), Facts.LogCoverage())
-      log.records = 10_000
-      (node.id, node.logs) = (InputText(name), [log, log])
-      return node
-    }
-    report.span.from = Self.time(0)
-  }
-
-  static func time(_ seconds: Int64) -> Int64 { 1_779_271_200_000 + seconds * 1_000 }
-
-  static func finding(
-    _ id: String, _ rule: Rule, _ severity: Severity = .warning, at start: Int64,
-    ip: InputText? = nil, healed: Bool? = false
-  ) -> Facts.Finding {
-    var finding = Facts.Finding(
-      id: id, rule: rule.rawValue, severity: severity, verdict: .proved,
-      subject: Facts.Subject(service: ip == nil ? nil : "pay", ip: ip),
-      nodes: Facts.NodeRoles(affected: ["b"]),
-      interval: Facts.Interval(from: time(start), to: time(start + 2)), healed: healed
-    ).observed(detail: InputText(id))
-    if rule == .loggedError { finding.setPattern("Error \(id)") }
-    return finding
-  }
-
-  static func raftError(_ id: String, on node: InputText, at start: Int64) -> Facts.Finding {
-    var error = finding(id, .loggedError, .notice, at: start)
-    (error.variant, error.disposition) = ("alipay-jraft.no-peer", .toCheck)
-    error.nodes.affected = [node]
-    return error
-  }
-
-  static func offline(_ number: Int, at start: Int64, isLagging: Bool = false) -> Facts.Operation {
-    var effects = ["a", "b", "c"].map { Facts.NodeEffect(node: $0, state: .applied) }
-    if isLagging {
-      effects[1].state = .notApplied
-      effects[1].lag = Facts.PropagationLag(milliseconds: 8_000, isOver: false, isCertain: true)
-    }
-    return Facts.Operation(
-      id: "op-\(number)", kind: .offline,
-      subject: Facts.Subject(service: "pay", ip: "10.3.0.\(number)"),
-      requestedAt: Facts.NodeInterval(node: "a", interval: Facts.Interval(from: time(start))),
-      status: 200, effects: effects)
-  }
-
-  /// Adds a cut of node b with one consequence.
-  mutating func cut(_ id: String = "d-1", at start: Int64) {
-    report.findings.append(Self.finding("f-\(id)", .raftGroupStuck, .critical, at: start))
-    report.nodeProblems.append(
-      Facts.NodeProblem(
-        id: id, kind: .cutOff, nodes: ["b"],
-        interval: Facts.Interval(from: Self.time(start), to: Self.time(start + 20)),
-        verdict: .proved,
-        findings: report.findings.filter { $0.healed == false }.map(\.id)))
-  }
-
-  mutating func heal(at end: Int64) {
-    for index in report.nodeProblems.indices where !report.nodeProblems[index].isOver {
-      report.nodeProblems[index].isOver = true
-      report.nodeProblems[index].interval.to = Self.time(end)
-      let problem = report.nodeProblems[index]
-      report.nodeProblems[index].become(problem.kind ?? .unidentified, isOrderly: problem.isOrderly)
-    }
-    for index in report.findings.indices { report.findings[index].healed = true }
-  }
-
-  /// The first line of each message that is due, with single spaces and without the rule.
-  mutating func step(_ now: Int64, disconnected: [InputText] = [], limit: Int = .max) -> [String] {
-    report.span.to = Self.time(silentSince ?? now)
-    var messages: [FollowMessage] = []
-    _ = feed.update(
-      Diagnosis(report),
-      at: FollowMoment(of: report, reached: Self.time(now), disconnected: disconnected),
-      deliver: {
-        guard messages.count < limit else { return false }
-        messages.append($0)
-        return true
-      })
-    alerts += messages.compactMap { $0.alert(RenderOptions()) }
-    return messages.map {
-      $0.text(RenderOptions()).prefix { $0 != "\n" && $0 != "[" }.split(separator: " ")
-        .joined(separator: " ").replacing(".000Z", with: "")
-    }
-  }
-}
-
 @Suite("follow prints one entry per cause")
 struct FollowFeedTests {
   @Test("symptoms, their cause and the end are one entry, and nothing is taken back")
   func oneCause() {
-    var run = Scenario()
-    run.report.findings = [Scenario.raftError("e-1", on: "a", at: 10)]
+    var run = FeedScenario()
+    run.report.findings = [FeedScenario.raftError("e-1", on: "a", at: 10)]
     #expect(run.step(13).isEmpty)
-    run.report.findings.append(Scenario.raftError("e-2", on: "b", at: 15))
+    run.report.findings.append(FeedScenario.raftError("e-2", on: "b", at: 15))
     #expect(run.step(18) == ["10:00:10 NOTICE new Error e-1 (and 1 similar)"])
-    #expect(run.alerts.map(\.advice) == [nil])
-    run.report.findings.append(Scenario.finding("f-1", .raftGroupStuck, at: 14))
+    #expect(run.alerts.map(\.summary) == [nil])
+    run.report.findings.append(FeedScenario.finding("f-1", .raftGroupStuck, at: 14))
     #expect(run.step(25).isEmpty && run.feed.needsUpdates)
     #expect(
       run.step(29) == [
         "10:00:29 WARNING worse b did not hear from the leader of the raft group f-1 (began at 10:00:10)"
       ])
-    run.report.findings.append(Scenario.finding("f-2", .raftGroupStuck, at: 16))
+    run.report.findings.append(FeedScenario.finding("f-2", .raftGroupStuck, at: 16))
     #expect(run.step(32).isEmpty)
     run.report.findings.removeFirst(2)
     run.cut(at: 12)
-    #expect(run.step(50).isEmpty && run.feed.needsUpdates)
     #expect(
-      run.step(89) == [
-        "10:01:29 CRITICAL cause b is cut off from the other nodes (began at 10:00:10)"
+      run.step(50) == [
+        "10:00:50 CRITICAL cause b is cut off from the other nodes (began at 10:00:10)"
       ])
+    #expect(run.step(89).isEmpty)
     run.heal(at: 95)
     #expect(run.step(100).isEmpty)
     #expect(
@@ -147,8 +52,8 @@ struct FollowFeedTests {
     "a finding that vanishes is taken back only if no cause accounts for it",
     arguments: [true, false])
   func vanished(isExplained: Bool) {
-    var run = Scenario()
-    run.report.findings = [Scenario.finding("e-1", .loggedError, at: 10)]
+    var run = FeedScenario()
+    run.report.findings = [FeedScenario.finding("e-1", .loggedError, at: 10)]
     #expect(run.step(25).count == 1)
     run.report.findings = []
     if isExplained { run.cut(at: 12) }
@@ -157,17 +62,17 @@ struct FollowFeedTests {
   }
 
   @Test("a finding is not taken back because its lines are gone") func trimmed() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.report.findings = [
-      Scenario.finding("f-1", .operationFailed, at: 10, ip: "10.3.0.1", healed: nil)
+      FeedScenario.finding("f-1", .operationFailed, at: 10, ip: "10.3.0.1", healed: nil)
     ]
     #expect(run.step(25).count == 1)
-    (run.report.findings, run.report.span.from) = ([], Scenario.time(100))
+    (run.report.findings, run.report.span.from) = ([], FeedScenario.time(100))
     #expect((run.step(200) + run.step(201)).isEmpty)
   }
 
   @Test("a cause that turns out to be of another kind is announced") func otherKind() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.report.nodeProblems[0].kind = .down
@@ -175,9 +80,9 @@ struct FollowFeedTests {
   }
 
   @Test("services that became empty together share an entry") func emptiedTogether() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.report.findings = ["e1", "e1", "e1", "e2"].enumerated().map { number, line in
-      var finding = Scenario.finding("f-\(number)", .serviceEmpty, at: 10)
+      var finding = FeedScenario.finding("f-\(number)", .serviceEmpty, at: 10)
       (finding.subject.service, finding.evidence) = ("service-\(number)", [line])
       return finding
     }
@@ -186,15 +91,15 @@ struct FollowFeedTests {
 
   @Test("each outage has its own messages, although the service keeps becoming empty")
   func laterOutage() {
-    var run = Scenario()
-    var empty = Scenario.finding("empty", .serviceEmpty, .notice, at: 10, healed: true)
+    var run = FeedScenario()
+    var empty = FeedScenario.finding("empty", .serviceEmpty, .notice, at: 10, healed: true)
     (empty.subject.service, empty.measured[.count]) = ("pay", 9)
     run.report.findings = [empty]
     _ = run.step(40)
     for start: Int64 in [1_000, 8_000] {
-      var calls = Scenario.finding("calls-\(start)", .failedCalls, at: start, ip: "10.0.0.1")
+      var calls = FeedScenario.finding("calls-\(start)", .failedCalls, at: start, ip: "10.0.0.1")
       calls.setCalls(.init(consumer: "web", service: "pay", count: Int(start)), in: run.report)
-      run.report.findings[0].interval.to = Scenario.time(start + 1)
+      run.report.findings[0].interval.to = FeedScenario.time(start + 1)
       run.report.findings.append(calls)
       var messages = run.step(start + 10)
       run.report.findings[run.report.findings.count - 1].healed = true
@@ -206,23 +111,23 @@ struct FollowFeedTests {
   }
 
   @Test("a task that is older than the report's period is announced as healed") func oldTask() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.report.unresolvedIssues = [
       Facts.UnresolvedIssue(
         .lost, kind: .empty, isCertain: true, subject: Facts.Subject(service: "pay"),
-        since: Scenario.time(10))
+        since: FeedScenario.time(10))
     ]
     #expect(run.step(60).count == 1)
-    (run.report.isRolling, run.report.span.from) = (true, Scenario.time(3_600))
+    (run.report.isRolling, run.report.span.from) = (true, FeedScenario.time(3_600))
     #expect(run.step(90_000).isEmpty)
     run.report.unresolvedIssues = []
     #expect((run.step(90_010) + run.step(90_012)).map { $0.contains(" healed ") } == [true])
   }
 
   @Test("an instance that still flaps prevents the all-clear") func flapping() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.report.findings = [
-      Scenario.finding("f-1", .serviceFlapping, at: 10, ip: "10.0.0.1", healed: nil)
+      FeedScenario.finding("f-1", .serviceFlapping, at: 10, ip: "10.0.0.1", healed: nil)
     ]
     #expect((run.step(40) + run.step(100)).count == 1)
     run.report.findings[0].healed = true
@@ -230,13 +135,13 @@ struct FollowFeedTests {
   }
 
   @Test("nothing heals because all logs fall silent") func silence() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.silentSince = 42
     run.heal(at: 42)
     #expect((run.step(75) + run.step(200)).isEmpty && run.feed.awaitsLines)
-    let exit = FollowMoment(of: run.report, reached: Scenario.time(200), isLast: true)
+    let exit = FollowMoment(of: run.report, reached: FeedScenario.time(200), isLast: true)
     let summary = run.feed.summary(of: Diagnosis(run.report), at: exit).text(RenderOptions())
     #expect(summary.hasSuffix("The logs stopped at 10:00:42, before an all-clear.\n"))
     run.silentSince = nil
@@ -244,8 +149,8 @@ struct FollowFeedTests {
   }
 
   @Test("a restart without a node neither heals nor retracts its incident") func restartBlind() {
-    var run = Scenario()
-    let minor = Scenario.raftError("e-1", on: "a", at: 10)
+    var run = FeedScenario()
+    let minor = FeedScenario.raftError("e-1", on: "a", at: 10)
     run.report.findings = [minor]
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
@@ -259,8 +164,8 @@ struct FollowFeedTests {
   }
 
   @Test("a warning that becomes critical within seconds is one message") func onset() {
-    var run = Scenario()
-    run.report.findings = [Scenario.finding("f-1", .memberFlapping, at: 10)]
+    var run = FeedScenario()
+    run.report.findings = [FeedScenario.finding("f-1", .memberFlapping, at: 10)]
     #expect(run.step(15).isEmpty)
     run.cut(at: 10)
     #expect(run.step(20) == ["10:00:10 CRITICAL new b is cut off from the other nodes"])
@@ -268,8 +173,8 @@ struct FollowFeedTests {
 
   @Test("a raft error that has stopped waits a minute for its cause", arguments: [true, false])
   func stoppedError(isExplained: Bool) {
-    var run = Scenario()
-    var error = Scenario.raftError("e-1", on: "b", at: 10)
+    var run = FeedScenario()
+    var error = FeedScenario.raftError("e-1", on: "b", at: 10)
     (error.severity, error.healed, error.disposition) = (.warning, true, nil)
     run.report.findings = [error]
     #expect(run.step(30).isEmpty && run.feed.needsUpdates)
@@ -281,16 +186,16 @@ struct FollowFeedTests {
   }
 
   @Test("a restart ends once, after its dead copies are gone") func deadCopies() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     run.report.nodeProblems[0].become(.down)
-    run.report.findings.append(Scenario.finding("f-1", .syncDelay, at: 20, ip: "10.0.0.1"))
+    run.report.findings.append(FeedScenario.finding("f-1", .syncDelay, at: 20, ip: "10.0.0.1"))
     var lines = run.step(40)
     run.heal(at: 50)
     lines += run.step(60) + run.step(100)
     for (host, start): (Int, Int64) in [(2, 110), (3, 180)] {
       run.report.findings.append(
-        Scenario.finding("f-\(host)", .syncMissing, .critical, at: start, ip: "10.0.0.\(host)"))
+        FeedScenario.finding("f-\(host)", .syncMissing, .critical, at: start, ip: "10.0.0.\(host)"))
       lines += run.step(start + 10)
       run.heal(at: start + 2)
       lines += run.step(start + 20)
@@ -300,18 +205,20 @@ struct FollowFeedTests {
     lines += run.step(250)
     #expect(
       lines.map { $0.split(separator: " ")[2] } == ["new", "healed"], "\(lines)")
-    #expect(lines.last?.hasSuffix("b was down; 3 instances affected") == true)
+    #expect(lines.last?.hasSuffix("b was down") == true)
+    #expect(
+      run.lastDetails == ["3 stopped or offline instances of pay stayed listed on b for 2 s."])
     #expect(Set(run.alerts.map(\.finding.id)).count == 1)
-    #expect(run.alerts.last?.summary?.text.en.contains("10.0.0.3") == true)
+    #expect(run.alerts.last?.summary?.text.en == run.lastDetails.joined(separator: " "))
   }
 
   @Test("differences that come and go are one entry, which ends when they have stopped")
   func differences() {
-    var run = Scenario()
+    var run = FeedScenario()
     var lines: [String] = []
     for (host, start): (Int, Int64) in [(1, 10), (2, 40), (3, 90)] {
       run.report.findings.append(
-        Scenario.finding("f-\(host)", .listsDiffer, .critical, at: start, ip: "10.0.0.\(host)"))
+        FeedScenario.finding("f-\(host)", .listsDiffer, .critical, at: start, ip: "10.0.0.\(host)"))
       run.report.findings[host - 1].restsOnAnswers = true
       lines += run.step(start + 5)
       guard host > 1 else { continue }
@@ -320,12 +227,14 @@ struct FollowFeedTests {
     }
     #expect(lines == ["10:00:10 CRITICAL new \(run.report.findings[0].title.en)"])
     run.report.addRowsOfFindings()
-    let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
+    let title = "The instance lists of b differ from those of the other nodes"
     #expect(run.step(150) == ["10:01:32 CRITICAL healed at 10:01:32 after 82 s: " + title])
+    #expect(
+      run.lastDetails == ["3 stopped or offline instances of pay stayed listed on b for 2 s."])
   }
 
   @Test("an incident that ended before its first message is not called new") func alreadyOver() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     run.heal(at: 50)
     #expect(
@@ -333,12 +242,12 @@ struct FollowFeedTests {
   }
 
   @Test("routine notices are counted every ten minutes") func routine() {
-    var run = Scenario()
+    var run = FeedScenario()
     var lines: [String] = []
     for number in 1...20 as ClosedRange<Int64> {
       let rule: Rule = number % 2 == 0 ? .staleRead : .instanceExpired
       run.report.findings.append(
-        Scenario.finding(
+        FeedScenario.finding(
           "f-\(number)", rule, .notice, at: number * 10, ip: "10.0.0.\(number)", healed: nil))
       lines += run.step(number * 10 + 5)
     }
@@ -351,11 +260,11 @@ struct FollowFeedTests {
   }
 
   @Test("a standing risk that many instances show is one entry") func standingRisk() {
-    var run = Scenario()
+    var run = FeedScenario()
     var lines: [String] = []
     for number in 1...3 as ClosedRange<Int64> {
       run.report.findings.append(
-        Scenario.finding(
+        FeedScenario.finding(
           "f-\(number)", .writeNotForwarded, at: number * 300, ip: "10.0.0.\(number)", healed: nil))
       lines += run.step(number * 300 + 5)
     }
@@ -366,7 +275,7 @@ struct FollowFeedTests {
   }
 
   @Test("each recurrence is a new entry") func recurrence() {
-    var run = Scenario()
+    var run = FeedScenario()
     for start: Int64 in [100, 400, 700, 1_000, 1_300] {
       run.cut("d-\(start)", at: start)
       #expect(
@@ -379,12 +288,12 @@ struct FollowFeedTests {
   }
 
   @Test("a task that outlasts its cause is announced, and delays the all-clear") func aftermath() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     run.report.unresolvedIssues = [
       Facts.UnresolvedIssue(
         .offlineFailed, isCertain: true, subject: .init(service: "pay"), nodes: ["b"],
-        since: Scenario.time(20), cause: "d-1")
+        since: FeedScenario.time(20), cause: "d-1")
     ]
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
@@ -401,57 +310,59 @@ struct FollowFeedTests {
   }
 
   @Test("no all-clear while a node is not connected or waits") func noAllClear() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
     #expect(run.step(95, disconnected: ["b"]).isEmpty)
     #expect(run.step(96, disconnected: ["c"]).count == 1)
     #expect(run.step(107, disconnected: ["c"]).isEmpty)
-    run.report.operations = [Scenario.offline(1, at: 100, isLagging: true)]
+    run.report.operations = [FeedScenario.offline(1, at: 100, isLagging: true)]
     #expect((run.step(110) + run.step(140)).count == 1)
-    run.report.operations = [Scenario.offline(1, at: 100)]
+    run.report.operations = [FeedScenario.offline(1, at: 100)]
     #expect((run.step(150) + run.step(160)).last?.contains("All clear") == true)
   }
 
   @Test("an operation is printed when it is overdue, and again when it completes") func operation()
   {
-    var run = Scenario()
-    run.report.operations = [Scenario.offline(1, at: 10, isLagging: true)]
+    var run = FeedScenario()
+    run.report.operations = [FeedScenario.offline(1, at: 10, isLagging: true)]
     #expect(run.step(12).isEmpty && run.feed.needsUpdates)
     #expect(run.step(18) == ["10:00:10 offline 10.3.0.1 (pay): a ✓ b waiting c ✓"])
     run.report.operations[0].id = "op-renamed"
     #expect(run.step(20).isEmpty)
     run.report.operations[0].effects[1] = Facts.NodeEffect(
-      node: "b", state: .applied, interval: Facts.Interval(from: Scenario.time(41)),
+      node: "b", state: .applied, interval: Facts.Interval(from: FeedScenario.time(41)),
       lag: Facts.PropagationLag(milliseconds: 31_000, isOver: true, isCertain: true))
     #expect(
       run.step(45) == [
         "10:00:41 offline 10.3.0.1 (pay): a ✓ b ✓ after 31 s c ✓ (requested at 10:00:10)"
       ])
-    run.report.operations.append(Scenario.offline(2, at: 38))
+    run.report.operations.append(FeedScenario.offline(2, at: 38))
     #expect(
       run.step(47) == ["10:00:41 offline 10.3.0.2 (pay): a ✓ b ✓ c ✓ (requested at 10:00:38)"])
     #expect((run.step(2_000) + run.step(2_001)).isEmpty && run.alerts.isEmpty)
   }
 
   @Test("a storm is folded, except for the operation that lags") func storm() {
-    var run = Scenario()
-    run.report.operations = (1...60).map { Scenario.offline($0, at: 10, isLagging: $0 == 55) }
+    var run = FeedScenario()
+    run.report.operations = (1...60).map { FeedScenario.offline($0, at: 10, isLagging: $0 == 55) }
     let lines = run.step(20)
-    #expect(lines.count == 11 && lines.last?.contains("10.3.0.55") == true)
-    #expect(run.step(45) == ["10:00:10 49 more operations since 10:00:10: 0 waiting, 0 failed"])
+    #expect(lines.count == 6 && lines.last?.contains("10.3.0.55") == true)
+    #expect(run.step(69).isEmpty && run.feed.needsUpdates)
+    #expect(run.step(70) == ["10:00:10 54 more operations succeeded since 10:00:10"])
     run.report.findings = (1...40).map {
-      Scenario.finding("f-\($0)", .operationFailed, at: 50, ip: "10.4.0.\($0)", healed: nil)
+      FeedScenario.finding("f-\($0)", .operationFailed, at: 80, ip: "10.4.0.\($0)", healed: nil)
     }
-    #expect(run.step(65).count == 1)
+    #expect(run.step(95).count == 1)
   }
 
   @Test("undelivered messages are neither lost nor repeated", arguments: [true, false])
   func slowReader(restarts: Bool) {
-    var run = Scenario()
+    var run = FeedScenario()
     run.report.findings = (1...3).map {
-      Scenario.finding("f-\($0)", .operationFailed, at: $0 * 100, ip: "10.4.0.\($0)", healed: nil)
+      FeedScenario.finding(
+        "f-\($0)", .operationFailed, at: $0 * 100, ip: "10.4.0.\($0)", healed: nil)
     }
     #expect(run.step(400, limit: 1).map { $0.firstMatch(of: /10\.4\.0\.\d/)?.0 } == ["10.4.0.1"])
     if restarts { run.feed = FollowFeed(.current(run.feed.encoded)) }
@@ -459,9 +370,9 @@ struct FollowFeedTests {
   }
 
   @Test("a restart repeats nothing, and announces the end of an open incident") func restart() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
-    run.report.operations = [Scenario.offline(1, at: 15)]
+    run.report.operations = [FeedScenario.offline(1, at: 15)]
     #expect(run.step(40).count == 2)
     run.feed = FollowFeed(.current(run.feed.encoded))
     run.feed.adopt(Diagnosis(run.report), at: FollowMoment(of: run.report))
@@ -475,7 +386,7 @@ struct FollowFeedTests {
 
   @Test("an incident does not heal because its old logs were deleted", arguments: [true, false])
   func deletedLogs(lacksOldLogs: Bool) {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.feed = FollowFeed(.current(run.feed.encoded))
@@ -487,15 +398,15 @@ struct FollowFeedTests {
 
   @Test("an incident gets at most one message a minute, and none for more of the same")
   func pause() {
-    var run = Scenario()
-    run.report.findings = [Scenario.finding("f-1", .memberFlapping, at: 10)]
+    var run = FeedScenario()
+    run.report.findings = [FeedScenario.finding("f-1", .memberFlapping, at: 10)]
     var times: [Int64] = []
     for now in stride(from: 30, through: 400, by: 10) as StrideThrough<Int64> {
       if now == 40 { run.cut(at: 10) }
       // The analysis keeps changing its mind.
       if now >= 40 { run.report.nodeProblems[0].kind = now % 20 == 0 ? .lossy : .oneWay }
       run.report.findings.append(
-        Scenario.finding("f-\(now)", .syncDelay, at: 25, ip: "10.0.0.\(now)"))
+        FeedScenario.finding("f-\(now)", .syncDelay, at: 25, ip: "10.0.0.\(now)"))
       times += run.step(now).map { _ in now }
     }
     #expect(times == [40, 110])
@@ -503,13 +414,14 @@ struct FollowFeedTests {
 
   @Test("a further node that fails hours later is announced, although it joins the incident")
   func furtherNode() {
-    var run = Scenario()
+    var run = FeedScenario()
     var lines: [String] = []
     for (node, start): (InputText, Int64) in [("a", 10), ("b", 7_000)] {
       run.report.nodeProblems.append(
         Facts.NodeProblem(
           id: "d-\(start)", kind: .down, nodes: [node],
-          interval: Facts.Interval(from: Scenario.time(start), to: Scenario.time(start + 1)),
+          interval: Facts.Interval(
+            from: FeedScenario.time(start), to: FeedScenario.time(start + 1)),
           verdict: .proved))
       lines += run.step(start + 40) + run.step(start + 200)
     }
@@ -518,14 +430,14 @@ struct FollowFeedTests {
 
   @Test("an incident that has ended is not reopened, renamed or taken back")
   func ended() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
     #expect((run.step(100) + run.step(110)).count == 2)
     run.report.nodeProblems[0].kind = .lossy
     run.report.findings.append(
-      Scenario.finding("f-late", .syncMissing, .critical, at: 30, ip: "10.0.0.1", healed: true))
+      FeedScenario.finding("f-late", .syncMissing, .critical, at: 30, ip: "10.0.0.1", healed: true))
     #expect((run.step(200) + run.step(300)).isEmpty)
     run.feed = FollowFeed(.current(run.feed.encoded))
     #expect(run.step(310).isEmpty)
@@ -535,13 +447,13 @@ struct FollowFeedTests {
 
   @Test("late harm after the end is a new incident, although the analysis adds it to the old one")
   func lateHarm() {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
     #expect((run.step(100) + run.step(110)).count == 2)
     run.report.findings.append(
-      Scenario.finding("f-late", .offlineForgotten, .critical, at: 200, ip: "10.0.0.1"))
+      FeedScenario.finding("f-late", .offlineForgotten, .critical, at: 200, ip: "10.0.0.1"))
     #expect(Diagnosis(run.report).occurrences.count == 1)
     #expect(run.step(220) == ["10:03:20 CRITICAL new \(run.report.findings[1].title.en)"])
     #expect(run.alerts.map(\.finding.id) == ["d-1", "d-1", "all-clear", "f-late"])
@@ -551,12 +463,13 @@ struct FollowFeedTests {
     "an incident is not announced again when another takes over one of its findings",
     arguments: [0, 1], [false, true])
   func movedFinding(from source: Int, isRestarted: Bool) {
-    var run = Scenario()
+    var run = FeedScenario()
     run.cut(at: 10)
     run.cut("d-2", at: 20)
     run.report.nodeProblems[1].become(.oldMode)
     run.report.nodeProblems[1].findings = ["f-d-2"]
-    run.report.findings.append(Scenario.finding("f-moved", .syncMissing, at: 25, ip: "10.0.0.1"))
+    run.report.findings.append(
+      FeedScenario.finding("f-moved", .syncMissing, at: 25, ip: "10.0.0.1"))
     run.report.nodeProblems[source].findings.append("f-moved")
     #expect(run.step(60).count == 2)
     if isRestarted { run.feed = FollowFeed(.current(run.feed.encoded)) }
@@ -582,14 +495,14 @@ struct FollowFeedTests {
   }
 
   @Test("an error that comes back is a new incident") func recurringError() {
-    var run = Scenario()
-    var error = Scenario.finding("e-1", .loggedError, at: 10)
+    var run = FeedScenario()
+    var error = FeedScenario.finding("e-1", .loggedError, at: 10)
     error.disposition = .toDo
     run.report.findings = [error]
     var lines = run.step(30)
     (run.report.findings[0].healed, run.report.findings[0].disposition) = (true, .resolved)
     lines += run.step(100) + run.step(110)
-    (error.recurredAt, error.interval.to) = (Scenario.time(1_800), Scenario.time(1_810))
+    (error.recurredAt, error.interval.to) = (FeedScenario.time(1_800), FeedScenario.time(1_810))
     run.report.findings = [error]
     lines += run.step(1_820) + run.step(1_900)
     #expect(lines.map { $0.split(separator: " ")[2] } == ["new", "healed", "clear:", "new"])
@@ -600,19 +513,19 @@ struct FollowFeedTests {
   @Test(
     "a rolling restart is one notice and its end, unless it does harm", arguments: [false, true])
   func rollingRestart(doesHarm: Bool) {
-    var run = Scenario()
+    var run = FeedScenario()
     var lines: [String] = []
     for (node, start): (InputText, Int64) in [("a", 100), ("b", 250), ("c", 650)] {
       run.report.nodeProblems.append(
         Facts.NodeProblem(
           id: "d-\(start)", kind: .down, nodes: [node],
-          interval: Facts.Interval(from: Scenario.time(start)), verdict: .proved,
+          interval: Facts.Interval(from: FeedScenario.time(start)), verdict: .proved,
           isOrderly: true, isPlanned: true))
       lines += run.step(start + 10)
       run.heal(at: start + 60)
       if doesHarm, node == "b" {
         run.report.findings = [
-          Scenario.finding("f-1", .syncMissing, .critical, at: 320, ip: "10.0.0.1")
+          FeedScenario.finding("f-1", .syncMissing, .critical, at: 320, ip: "10.0.0.1")
         ]
       }
       lines += run.step(start + 90) + run.step(start + 140)

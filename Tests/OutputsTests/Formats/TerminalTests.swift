@@ -103,7 +103,7 @@ struct TerminalTests {
     #expect(TraceReport.render([], what: "x\u{1B}") == "Nothing in these logs mentions x\\x1b.\n")
   }
 
-  @Test("a finding takes one line, and a second for its location and advice")
+  @Test("a finding takes one line, and a second for its step")
   func finding() {
     let report = SampleReports.full()
     var finding = report.findings[0]
@@ -113,8 +113,8 @@ struct TerminalTests {
         == """
         06:09:39.767  CRITICAL worse   An older copy from another node brought 10.0.3.5:8080 (slow-4) back on node2 \
         [undone-by-peer, proved]
-                      node2/logs/naming-server.log:95 · If it is still listed, repeat the operation when the nodes \
-        can reach each other again. For the reason, see the findings on sync, members and raft at that time.
+          Next step: if it is still listed, repeat the operation when the nodes can reach each other again. \
+        For the reason, see the findings on sync, members and raft at that time.
 
         """)
     #expect(

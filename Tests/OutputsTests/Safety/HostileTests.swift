@@ -85,7 +85,10 @@ struct HostileTests {
     for finding in report.findings {
       let text = FollowMessage(finding, of: report).text(RenderOptions())
       expectNoInvisible(text)
-      #expect(text.utf8.count { $0 == 0x0A } <= 2)
+      // The headline, the step and the place of the log line.
+      #expect(text.utf8.count { $0 == 0x0A } <= 3)
+      let details = text.utf8.split(separator: 0x0A).dropFirst()
+      #expect(details.allSatisfy { $0.starts(with: "  ".utf8) })
     }
     var row = TraceRow()
     row.at = SampleReports.start
