@@ -29,9 +29,12 @@ struct IncidentMessageText {
     self.wording = wording
     headline = fitting(Self.maxHeadlineLines, title, isHeadline: true, completedBy: headline(of:))
     var room = Self.maxLines - lineCount(headline, isHeadline: true)
-    details = fittingDetails(in: room)
+    let harms = harmForms
+    details = fittingDetails(harms, in: room)
+    if let named = detailsNamingBug(harms, in: room) { details = named }
     room -= details.reduce(0) { $0 + lineCount($1) }
-    for extra in [bug, place].compactMap(\.self) where lineCount(extra) <= room {
+    for extra in [namesBug(details) ? nil : bug, place].compactMap(\.self)
+    where lineCount(extra) <= room {
       extras.append(extra)
       room -= lineCount(extra)
     }
@@ -63,8 +66,7 @@ struct IncidentMessageText {
   }
 
   /// The fullest harm that leaves room for the first sentence of the step, and as much of the step as then fits.
-  private func fittingDetails(in room: Int) -> [RichText] {
-    let harms = harmForms
+  private func fittingDetails(_ harms: [RichText], in room: Int) -> [RichText] {
     var steps = Sentences.split(formatted: step)
     func fullestHarm() -> RichText? {
       let needed = steps.first.map { lineCount($0) } ?? 0
@@ -79,12 +81,26 @@ struct IncidentMessageText {
     return [harm, step ?? RichText()].filter { !$0.isEmpty }
   }
 
-  /// The sentence without the parentheses at its end, which matter less than a whole sentence on the harm.
+  /// The details with the bug after the harm; nil if it is named anyway, or does not fit there either.
+  private func detailsNamingBug(_ harms: [RichText], in room: Int) -> [RichText]? {
+    let rest = details.reduce(room) { $0 - lineCount($1) }
+    guard let name = bugName, !namesBug(details), bug.map({ lineCount($0) > rest }) ?? true
+    else { return nil }
+    let forms = harms.isEmpty ? [name] : harms.map { [$0, name].joined(separator: words.gap) }
+    let named = fittingDetails(forms, in: room)
+    return namesBug(named) ? named : nil
+  }
+
+  private func namesBug(_ texts: [RichText]) -> Bool {
+    guard let name = bugName?.plainText else { return false }
+    return texts.contains { Sentences.split($0.plainText).contains(name) }
+  }
+
+  /// The sentence without the parentheses at its end or the clause after a semicolon, which is better than a cut.
   private func withoutAside(_ sentence: RichText) -> RichText {
     let text = Sentences.withoutStop(sentence.plainText)
-    guard let last = text.last, ")）".contains(last),
-      let start = text.lastIndex(where: "(（".contains)
-    else { return sentence }
+    let marks = text.last.map(")）".contains) == true ? "(（" : ";；"
+    guard let start = text.lastIndex(where: marks.contains) else { return sentence }
     let kept = text[..<start].dropLast(text[..<start].last == " " ? 1 : 0)
     return wording.asSentence(RichText(String(kept)))
   }
@@ -205,6 +221,13 @@ struct IncidentMessageText {
   private var bug: RichText? {
     guard change.hasAdvice, ledIncident?.kind == .nodeProblem else { return nil }
     return ledIncident?.malfunction?.bug.map { wording.localizedSentence($0.sentence) }
+  }
+
+  /// The sentence that names the bug behind the incident and its fix, without the caveats.
+  private var bugName: RichText? {
+    guard change.hasAdvice, let known = change.lead.bug ?? ledIncident?.malfunction?.bug
+    else { return nil }
+    return Sentences.split(formatted: wording.localizedSentence(known.sentence)).first
   }
 
   private var place: RichText? {
