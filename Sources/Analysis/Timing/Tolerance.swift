@@ -125,8 +125,8 @@ package struct Tolerance: Sendable {
   package static let longestStart: Int64 = 180_000
   /// A node of 2.0 has left 1.x mode within this time after all members are up.
   package static let oldMode = 12 * NacosTiming.upgradeCheck
-  /// The same for a node that serves an empty list meanwhile: a check each for the members' reports, the copies and the switch.
-  package static let harmfulOldMode = 3 * NacosTiming.upgradeCheck
+  /// A node that serves an empty list from its old store does harm at once, so the next check only has to confirm the mode.
+  package static let harmfulOldMode = NacosTiming.upgradeCheck
   /// The longest gap between two lines of one start when one only implies success.
   package static let oneStart: Int64 = 60_000
   /// A node logs harmless errors for this long after it is up (docs/contributing/nacos.md, Logs).
