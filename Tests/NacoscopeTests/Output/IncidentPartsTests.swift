@@ -69,7 +69,8 @@ struct IncidentPartsTests {
       "because it has deregistered",
     ],
     "heartbeat-after-offline-2.3.2": [
-      "10.0.1.21:8080 (1 of 1) all 22 s so far", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
+      "10.0.1.21:8080 (1 of 1) all 22 s so far", "Ruled out: slow sync",
+      "07:05:01 a heartbeat brings",
     ],
     "failed-calls": [
       "45 from app-web, 6 from app-gateway", "keeps using its last list",
