@@ -1,4 +1,24 @@
-# What one line of a kind of event proves, and what people conclude from it although it does not say so.
+# What each kind of log line means. An entry is named after a kind of event, or is one of the further kinds at the end.
+#
+#   proves    what one line proves (events only)
+#   not       what people conclude from it although it does not say so (events only)
+#   shows     expiry     the node removed an instance, or marked it unhealthy, for lack of heartbeats
+#             removal    an instance, client or service left a list
+#             addition   an instance, client or service entered a list
+#             heartbeat  a heartbeat of an instance arrived
+#             failure    something failed, or was refused or skipped
+#             change     any other change of a list, a member or a setting
+#             transfer   a list or a state was read, pushed or copied
+#             routine    nothing about a list, a member or a failure; only then may an answer advise raising the log level
+#   once      what a single line means for the registry or for callers
+#   repeats   what it means if such lines go on (3 or more over at least 30 s). It replaces `once`, so it must stand alone.
+#             For a failure it also follows "If it goes on: ", so it does not begin with "If" or a word that refers back.
+#   decides   the file, search or command that settles it
+#   patterns  ids of further patterns with this consequence; a final `*` matches a prefix
+#
+# A pattern gets the entry that lists its id, or else the entry of its event, or else that of the longest prefix.
+# A name in place of a text refers to the same key of that entry, which must have the text itself.
+# `once`, `repeats` and `decides` have at most two sentences and 25 English words, no placeholders, and do not repeat the pattern's `says`.
 
 # Requests
 register:
@@ -8,16 +28,44 @@ register:
   not:
     en: 'that other nodes list the instance, or that v2 and v3 accepted it: they can return an error with status 200. gRPC clients register without such a line'
     zh: '不能证明其他节点已列出该实例，也不能证明 v2/v3 已接受（错误可能藏在 200 里）；gRPC 客户端注册时没有这一行'
+  shows: addition
+  once:
+    en: 'With status 200 the instance is normally listed within seconds; v2 and v3 can return an error with status 200.'
+    zh: '状态码为 200 时，实例通常几秒内进入列表；v2、v3 可能在 200 中返回错误。'
+  repeats:
+    en: 'Registrations keep coming. For one instance, that is its v3 heartbeat, or its client restarts or keeps finding it missing.'
+    zh: '注册请求持续到达。若是同一实例，则是 v3 心跳，或客户端反复重启、反复发现实例不存在。'
+  decides:
+    en: 'Search naming-server.log for the IP of the instance: it shows when the instance was listed and removed.'
+    zh: '在 naming-server.log 中搜索实例 IP，可看到它何时加入、何时被移除。'
 deregister:
   proves: {en: 'a request to remove the instance ended on this node in that second with that status', zh: '删除实例的请求在该秒于本节点结束，状态码如所示'}
   not:
     en: 'that the instance existed, that it stays removed (a heartbeat or the client may create it again), or that other nodes removed it'
     zh: '不能证明实例原本存在，也不能证明它不会回来（心跳或客户端可能重建），更不能证明其他节点已删除'
+  shows: removal
+  once:
+    en: 'A deletion does not last while the client runs, and returns 200 even if it removes nothing. To stop calls, set enabled=false.'
+    zh: '客户端仍在运行时删除不会持久，且未删除任何实例也返回 200。要停止调用，请设置 enabled=false。'
+  repeats:
+    en: 'Deletions keep coming, but none lasts while the client runs. Stop the client, or set enabled=false.'
+    zh: '删除请求持续到达，但客户端仍在运行时删除不会持久。请停止客户端，或设置 enabled=false。'
+  decides: register
 update:
   proves:
     en: 'a request to change an instance (online, offline, weight, metadata) ended on this node in that second'
     zh: '修改实例（上线、下线、权重、元数据）的请求在该秒于本节点结束'
   not: {en: 'which instance it was, if the body was not logged, or which nodes applied the change', zh: '请求体未记录时不能证明是哪个实例，也不能证明变更在哪些节点可见'}
+  shows: change
+  once:
+    en: 'Consumers stop calling an instance with enabled=false or weight 0. A PUT resets the values that it does not name.'
+    zh: '实例 enabled=false 或权重为 0 后，消费者不再调用它。PUT 会重置请求中未给出的值。'
+  repeats:
+    en: 'Somebody keeps changing instances, and the last request wins. A PUT without enabled=false puts an instance online again.'
+    zh: '有人在反复修改实例，以最后一次请求为准。不带 enabled=false 的 PUT 会让实例重新上线。'
+  decides:
+    en: 'The page of the service in the console shows the current state, weight and metadata of each instance.'
+    zh: '控制台的服务详情页显示各实例当前的状态、权重和元数据。'
 change-checked:
   proves:
     en: 'this node checked whether the sender may change the named resource; for an offline or online the line names the service'
@@ -31,76 +79,273 @@ request-checked:
 beat-refused:
   proves: {en: 'a heartbeat was refused: the sender is not logged in or has no write permission (401, 403), or the node does not serve this API', zh: '心跳被拒绝：发送者未登录或没有写权限（401、403），或节点不提供该接口'}
   not: {en: 'that the instance is gone: a node removes it after 30 s without an accepted heartbeat', zh: '不能证明实例已消失：节点在 30 秒内没有收到有效心跳后才会移除它'}
+  shows: failure
+  once:
+    en: 'A refused heartbeat does not count. By default, an instance is unhealthy after 15 s without one, and removed after 30 s.'
+    zh: '被拒绝的心跳不算数。默认 15 秒没有心跳，实例变为不健康，30 秒后被移除。'
+  repeats:
+    en: 'The instance is removed after 30 s without an accepted heartbeat, although its process runs.'
+    zh: '30 秒内没有心跳被接受，实例就会被移除，即使其进程仍在运行。'
+  decides:
+    en: 'For 401 or 403, check the login and write permission of the client. For other statuses, read naming-server.log at that time.'
+    zh: '401 或 403 请检查客户端的账号和写权限；其他状态码请查看同一时刻的 naming-server.log。'
 beat:
   proves: {en: 'the client of this instance was alive and reached this node in that second', zh: '该秒内此实例的客户端存活，且能访问本节点'}
   not:
     en: 'that the instance is online: a heartbeat cannot put an offline instance online. But it can create a deleted instance again'
     zh: '不能证明实例处于上线状态：心跳无法启用已被禁用的实例；但可能重建已被删除的实例'
+  shows: heartbeat
+  once:
+    en: 'The client was running. While its heartbeats arrive, the instance stays listed, and comes back if it is deleted.'
+    zh: '客户端当时仍在运行。只要心跳还在到达，实例就留在列表中，删除后也会回来。'
+  repeats:
+    en: 'Heartbeats still arrive, so the instance stays listed, and comes back if it is deleted.'
+    zh: '心跳仍在到达，因此实例留在列表中，删除后也会回来。'
+  decides:
+    en: 'The access log names the sender: search it for "beat" and that IP. If the instance should be gone, stop that process.'
+    zh: '访问日志记录了发送方：在其中搜索“beat”和该 IP。若实例本应消失，请停止该进程。'
+  patterns: [naming-event.beat, naming-server.beat-arguments]
 list-read:
   proves: {en: 'somebody read the instance list of a service from this node', zh: '有人从本节点读取了某服务的实例列表'}
   not: {en: 'what was in the list: only its size is logged', zh: '不能证明列表内容：日志只记录了大小'}
+  shows: transfer
+  once:
+    en: 'Reading changes nothing. The line does not show which instances the caller got.'
+    zh: '读取不会改变任何内容。该行看不出调用方拿到了哪些实例。'
+  repeats:
+    en: 'Regular reads are normal: an HTTP client asks for each of its lists every 10 s.'
+    zh: '定期读取属正常：HTTP 客户端每 10 秒查询一次所需的列表。'
+  decides:
+    en: 'Send the same request to this node, with the same namespace, group and clusters, to see the list.'
+    zh: '用相同的命名空间、分组和集群向本节点发送同一请求，即可看到列表。'
 catalog-read:
   proves: {en: 'somebody read the console page of a service on this node', zh: '有人在本节点的控制台查看了某服务'}
   not: {en: 'what the page showed; a page that was read before the change appeared here was only too early', zh: '不能证明页面显示的内容；若在变更可见之前读取，只是读得太早'}
+  shows: transfer
+  once:
+    en: 'An instance that the console shows can still be offline or unhealthy, and get no calls.'
+    zh: '控制台显示的实例仍可能已下线或不健康，因而收不到调用。'
+  repeats:
+    en: 'A person or a script is watching the service. That changes no list.'
+    zh: '有人或脚本在持续查看该服务，这不会改变列表。'
+  decides: update
 peer-request:
   proves: {en: 'another node reached this one over HTTP in that second', zh: '该秒内另一节点通过 HTTP 访问了本节点'}
   not: {en: 'that this node accepted the data, unless the status and later lines say so', zh: '不能证明所带数据已被采用，除非状态码和后续日志表明'}
+  shows: transfer
+  once:
+    en: 'The sender was running and could reach the HTTP port of this node.'
+    zh: '发送方当时在运行，且能访问本节点的 HTTP 端口。'
+  repeats:
+    en: 'Nodes exchange such requests every few seconds. That is normal while the status is 200.'
+    zh: '节点之间每隔几秒就有此类请求，状态码为 200 即属正常。'
+  decides:
+    en: 'Search the access log for the address of the sender, and look for gaps or another status.'
+    zh: '在访问日志中搜索发送方地址，查看有无中断或其他状态码。'
 log-level-changed:
   proves: {en: 'somebody asked this node to change the level of a naming log', zh: '有人请求本节点修改某个服务发现日志的级别'}
   not: {en: 'that other nodes changed theirs, or that the level outlasts a restart', zh: '不能证明其他节点也已修改，也不能证明重启后仍然有效'}
+  shows: change
+  once:
+    en: 'The level applies to this node only, until it restarts. At WARN or above, missing lines prove nothing.'
+    zh: '该级别仅对本节点有效，重启后恢复。级别为 WARN 或更高时，缺少日志不能说明问题。'
+  repeats:
+    en: 'Log levels are set again and again, so gaps in the logs of this node prove nothing.'
+    zh: '日志级别被反复设置，因此本节点日志中的空白不能说明问题。'
+  decides:
+    en: 'The last such request in the access log names the log and its level, unless they were in the body.'
+    zh: '访问日志中最后一条此类请求给出日志名和级别，除非参数在请求体中。'
+  patterns: [access.v1.core-log-level, access.v2.core-log-level, access.v3.core-log-level]
 switch-changed:
   proves: {en: 'an operator set this switch of the registry through this node in that second', zh: '该秒内有人通过本节点修改了注册中心的开关'}
   not:
     en: 'that the other nodes applied it, or whether somebody set it back later: a change in a request body is not logged'
     zh: '不能证明其他节点已采用，也不能证明之后未改回：放在请求体里的修改不会记录'
+  shows: change
+  once:
+    en: 'A switch affects all services: it can turn off health checks, pushes or the sync.'
+    zh: '开关影响所有服务：它可以关闭健康检查、推送或同步。'
+  repeats:
+    en: 'Switches are set again and again. The last value counts, for all services.'
+    zh: '开关被反复设置，以最后的值为准，且影响所有服务。'
+  decides:
+    en: 'GET /nacos/v1/ns/operator/switches (3.x: /nacos/v3/admin/ns/ops/switches) shows the current values.'
+    zh: 'GET /nacos/v1/ns/operator/switches（3.x：/nacos/v3/admin/ns/ops/switches）显示当前值。'
 
 # Clients and what they publish
 client-connect:
   proves: {en: 'this node knows this client from now on', zh: '从此刻起本节点知道该客户端'}
   not: {en: 'what the client publishes; a registration over gRPC is not logged here', zh: '不能证明它发布了什么；gRPC 连接的注册不在此处记录'}
+  shows: addition
+  once:
+    en: 'That alone lists no instance: the client may only subscribe, or register later.'
+    zh: '仅凭此行不会有实例加入列表：客户端可能只订阅，或稍后才注册。'
+  repeats:
+    en: 'Clients keep arriving. From one address, that means restarts or reconnects; for a 1.x subscriber it is normal.'
+    zh: '不断有客户端接入。若来自同一地址，说明它在重启或重连；对 1.x 订阅者则属正常。'
+  decides:
+    en: 'Search naming-server.log for the client id: "Client change" lines name the services that it registered.'
+    zh: '在 naming-server.log 中搜索客户端 ID：“Client change”行列出它注册的服务。'
 client-proxied:
   proves: {en: 'this connection belongs to a client at another address than the one in its id', zh: '该连接所属客户端的地址与连接 ID 中的地址不同'}
   not: {en: 'the address that the client registers; it can set another one', zh: '不能证明客户端注册的地址；它可以另行指定'}
 client-disconnect:
   proves: {en: 'this node removed the client and everything that the client published here', zh: '本节点移除了该客户端及其在此发布的全部内容'}
   not: {en: 'why: the client closed the connection, timed out, or moved to another node', zh: '不能证明原因：客户端关闭、超时，或被其他节点接管'}
+  shows: removal
+  once:
+    en: 'Consumers of this node lose its instances, if it had any. A gRPC client that still runs normally registers again within seconds.'
+    zh: '若它有实例，本节点的消费者将失去这些实例。仍在运行的 gRPC 客户端通常几秒内重新注册。'
+  repeats:
+    en: 'Clients keep leaving. An address that leaves again and again came back each time: it restarts, loses its connection, or is a 1.x subscriber.'
+    zh: '不断有客户端离开。同一地址反复离开，说明它每次都回来了：在重启、连接中断，或是 1.x 订阅者。'
+  decides:
+    en: 'Search naming-server.log for its IP to see whether it came back. The log of the application shows why it left.'
+    zh: '在 naming-server.log 中搜索其 IP，看它是否回来；应用日志会说明离开的原因。'
 client-change:
   proves: {en: 'the instance that this client publishes for this service changed on this node', zh: '该客户端在此服务下发布的内容在本节点发生了变化'}
   not: {en: 'what the change was (a registration or an update), or that it was pushed to any subscriber', zh: '不能证明是何种变化（注册或修改），也不能证明已通知订阅者'}
+  shows: addition
+  once:
+    en: 'The node now has that instance. Subscribers get the new list about 0.5 s later.'
+    zh: '本节点现在有该实例，订阅者约 0.5 秒后收到新列表。'
+  repeats:
+    en: 'Instances are published again and again, and each time causes a push. For one client, it registers repeatedly or its copy is sent again.'
+    zh: '实例被反复发布，每次都会触发推送。若是同一客户端，则是它反复注册，或其副本被反复发送。'
+  decides:
+    en: 'Search naming-push.log for the service: it shows which subscribers got the list, and its size.'
+    zh: '在 naming-push.log 中搜索该服务，可看到哪些订阅者收到了列表及其大小。'
 client-remove:
   proves: {en: 'this client no longer publishes an instance of this service on this node', zh: '该客户端在本节点不再发布此服务的任何实例'}
   not: {en: 'who asked for it, or that other nodes did the same', zh: '不能证明由谁发起，也不能证明其他节点同样如此'}
+  shows: removal
+  once:
+    en: 'Subscribers get the list without it about 0.5 s later. Their load balancers may keep the address for another 35 s.'
+    zh: '订阅者约 0.5 秒后收到不含它的列表；其负载均衡器可能再保留该地址 35 秒。'
+  repeats:
+    en: 'Removals keep coming. For one client and service, the instance came back each time, or somebody repeats a removal that changes nothing.'
+    zh: '移除持续发生。若是同一客户端和服务，则实例每次都回来了，或有人在重复无效的删除。'
+  decides:
+    en: 'Search naming-server.log for the client id. A DELETE in the access log names the sender; gRPC clients deregister without one.'
+    zh: '在 naming-server.log 中搜索客户端 ID。访问日志中的 DELETE 给出发送方；gRPC 客户端注销时没有这一行。'
 client-add:
   proves: {en: 'this node got the client from another node by sync', zh: '本节点从对等节点的同步中获得该客户端'}
   not: {en: 'that its services came with it', zh: '不能证明其服务数据也一并到达'}
+  shows: transfer
+  once:
+    en: 'This node lists what that copy has, whatever was deleted here.'
+    zh: '本节点按该副本列出实例，无论此前在这里删除过什么。'
+  repeats:
+    en: 'Copies keep arriving, and each replaces the data here. An instance that the sender still has comes back after a deletion on this node.'
+    zh: '副本持续到达，每次都覆盖本地数据。只要发送方仍有该实例，在本节点删除后它还会回来。'
+  decides:
+    en: 'The sender has a DISTRO-START for it in protocol-distro.log, and the reason in naming-server.log.'
+    zh: '发送方的 protocol-distro.log 中有对应的 DISTRO-START，原因在其 naming-server.log 中。'
 client-delete:
   proves: {en: 'another node asked this node to remove the client', zh: '对等节点通知本节点移除该客户端'}
   not: {en: 'that the client is dead: its responsible node may have changed', zh: '不能证明客户端已下线：可能只是责任节点变化'}
+  shows: removal
+  once:
+    en: 'This node no longer lists the instances of that client.'
+    zh: '本节点不再列出该客户端的实例。'
+  repeats:
+    en: 'Clients keep being removed by their responsible node. A client that is removed again and again came back each time.'
+    zh: '责任节点在不断移除客户端。同一客户端被反复移除，说明它每次都回来了。'
+  decides: client-add
 remove-unknown-client:
   proves: {en: 'this node was asked to remove an instance of a client that it does not know', zh: '本节点被要求删除一个未知客户端的实例'}
   not: {en: 'that the instance is gone elsewhere: the request may have gone to the wrong node', zh: '不能证明实例在别处已消失：请求可能发到了错误的节点'}
+  shows: failure
+  once:
+    en: 'The instance was already gone, or the request did not match it. In that case it is still listed.'
+    zh: '实例已不存在，或请求与它不匹配；若是后者，它仍在列表中。'
+  repeats:
+    en: 'Removals keep missing their target, so the instance that they mean may stay listed.'
+    zh: '删除请求一直没有命中，想删除的实例可能仍在列表中。'
+  decides:
+    en: 'Compare the namespace, group, address and ephemeral flag of the request with the console. An HTTP DELETE cannot remove a gRPC client''s instance.'
+    zh: '对照控制台核对请求的命名空间、分组、地址和 ephemeral。HTTP DELETE 无法删除 gRPC 客户端的实例。'
+  patterns: [naming-server.remove-unknown-service]
 
 # Instances
 metadata-expired:
   proves: {en: 'this node deleted the metadata of the instance or service, including its offline state', zh: '本节点清除了该实例或服务的元数据，包括下线状态'}
   not: {en: 'that the instance is listed again at once: that happens at the next change of the service', zh: '不能证明实例立即重新可见：要等到该服务下一次变更'}
+  shows: change
+  once:
+    en: 'An offline state, weight or metadata that an operator had set is forgotten. An instance at that address is online again when it registers.'
+    zh: '运维设置的下线状态、权重或元数据已被清除。该地址的实例再注册时即为上线状态。'
+  repeats:
+    en: 'Stored states keep expiring, by default 60 s after their instance left. An offline does not outlast a longer restart.'
+    zh: '保存的状态不断过期，默认在实例离开 60 秒后。重启超过这个时间，下线状态就不再保留。'
+  decides:
+    en: 'Check in the console whether the instance is online, and take it offline again if it should not be.'
+    zh: '在控制台查看实例是否在线；若不应在线，请再次将其下线。'
 auto-delete:
   proves: {en: 'this node removed the instance because its heartbeats had stopped here', zh: '心跳在本节点中断，本节点删除了该实例'}
   not: {en: 'that the client is dead: it may send its heartbeats to another node', zh: '不能证明客户端已停止：它可能向其他节点发送心跳'}
+  shows: expiry
+  once:
+    en: 'Consumers lose the instance. If its client still runs, the next heartbeat that arrives brings it back.'
+    zh: '消费者将失去该实例。若其客户端仍在运行，下一次到达的心跳会让它恢复。'
+  repeats:
+    en: 'Instances keep expiring. One that expires again and again came back each time or was never removed, so its client may still run.'
+    zh: '不断有实例过期。同一实例反复过期，说明它每次都回来了或从未被真正移除，其客户端可能仍在运行。'
+  decides:
+    en: 'Search the access log of every node for "beat" and that IP: it shows whether the heartbeats stopped or were refused.'
+    zh: '在每个节点的访问日志中搜索“beat”和该 IP，可看出心跳是停止了还是被拒绝了。'
 auto-delete-failed:
   proves: {en: 'this node could not remove an instance whose heartbeats had stopped: it is still listed', zh: '本节点未能移除心跳中断的实例：它仍在列表中'}
   not: {en: 'that it stays: the node tries again every 5 s', zh: '不能证明它会一直存在：节点每 5 秒重试'}
+  shows: failure
+  once:
+    en: 'Consumers can still get the dead instance. The node tries again in 5 s.'
+    zh: '消费者仍可能拿到这个失效实例。节点 5 秒后重试。'
+  repeats:
+    en: 'The dead instance stays listed until a removal works.'
+    zh: '失效实例会一直留在列表中，直到删除成功。'
+  decides:
+    en: '1.x sends the DELETE to itself: search the access log for DELETE from 127.0.0.1, and read its status.'
+    zh: '1.x 向自己发送 DELETE：在访问日志中搜索来自 127.0.0.1 的 DELETE，查看其状态码。'
 unhealthy:
   proves: {en: 'this node marked the instance unhealthy: no heartbeat came in time, or a probe failed', zh: '心跳超时或探测失败，本节点将实例标记为不健康'}
   not:
     en: 'that an operator took it offline: IP-DISABLED means unhealthy, not enabled=false'
     zh: '不能证明有人将其下线：IP-DISABLED 表示不健康，并非 enabled=false'
+  shows: expiry
+  once:
+    en: 'Consumers do not call it until the next heartbeat arrives. By default it is removed after 30 s without one.'
+    zh: '下一次心跳到达前，消费者不会调用它。默认 30 秒没有心跳即被移除。'
+  repeats:
+    en: 'Heartbeats keep coming late or not at all. An instance that becomes unhealthy repeatedly recovered in between, so its calls come and go.'
+    zh: '心跳持续迟到或缺失。同一实例反复变为不健康，说明其间恢复过，调用时有时无。'
+  decides: auto-delete
+  patterns: [naming-event.unhealthy-v1.0]
 healthy:
   proves: {en: 'this node marked the instance healthy again: a heartbeat came', zh: '收到心跳，本节点将实例恢复为健康'}
   not: {en: 'that it is online: healthy and enabled are different states', zh: '不能证明实例已上线：健康与启用是两个状态'}
+  shows: heartbeat
+  once:
+    en: 'Its client runs, so it stays listed. Consumers call it again unless it is offline.'
+    zh: '其客户端在运行，因此它留在列表中。只要未下线，消费者会恢复调用。'
+  repeats:
+    en: 'Instances keep recovering, so their heartbeats had gaps, by default of over 15 s. Consumers do not call an instance while it is unhealthy.'
+    zh: '实例反复恢复，说明心跳有过中断（默认超过 15 秒）。不健康期间消费者不会调用它。'
+  decides: auto-delete
 service-cleaned:
   proves: {en: 'this node removed an empty service', zh: '本节点清理了一个空服务'}
   not: {en: 'that anything went wrong: this is routine', zh: '不能证明出错：这是例行清理'}
+  shows: removal
+  once:
+    en: 'The service had no instances on this node. The next registration creates it again.'
+    zh: '该服务在本节点已没有实例，下一次注册会重新创建它。'
+  repeats:
+    en: 'Empty services keep being removed. One that is removed repeatedly was created again in between.'
+    zh: '空服务不断被移除。同一服务被反复移除，说明其间又被创建过。'
+  decides:
+    en: 'Search naming-server.log for the service to see when its last instance left.'
+    zh: '在 naming-server.log 中搜索该服务，查看最后一个实例何时离开。'
+  patterns: [naming-server.dead-service]
 listed:
   proves:
     en: 'on this 1.x node the list of the service changed as shown, or lost the named instance'
@@ -109,12 +354,42 @@ listed:
 unlisted:
   proves: listed
   not: listed
+  shows: removal
+  once:
+    en: 'Consumers that ask this node no longer get these instances. One whose client still runs comes back with its next heartbeat.'
+    zh: '向本节点查询的消费者不再得到这些实例。客户端仍在运行的实例会随下一次心跳恢复。'
+  repeats:
+    en: 'Instances keep leaving the list. One that is removed again and again came back each time, so its client probably still runs.'
+    zh: '不断有实例离开列表。同一实例被反复移除，说明它每次都回来了，其客户端很可能仍在运行。'
+  decides:
+    en: 'Search naming-server.log of every node for AUTO-DELETE-IP (missed heartbeats), and the access log for a DELETE with that IP.'
+    zh: '在每个节点的 naming-server.log 中搜索 AUTO-DELETE-IP（心跳超时），并在访问日志中搜索带该 IP 的 DELETE。'
 instance-list:
   proves: listed
   not: listed
+  shows: change
+  once:
+    en: 'Consumers of this node get their instances from that list. The line does not show which are offline.'
+    zh: '本节点的消费者从该列表获得实例。该行看不出哪些实例已下线。'
+  repeats:
+    en: 'The list is written again and again. If its addresses differ between the lines, instances come and go.'
+    zh: '列表被反复写入。若各行的地址不同，说明实例在反复进出。'
+  decides:
+    en: 'Search naming-event.log for the service: IP-NEW and IP-DEAD lines name the instances that came and left.'
+    zh: '在 naming-event.log 中搜索该服务：IP-NEW 和 IP-DEAD 行列出加入和离开的实例。'
 datum-weight:
   proves: {en: 'the weight of the instance changed on this 1.x node', zh: '1.x 节点上该实例的权重已改变'}
   not: {en: 'who changed it: see the request in the access log', zh: '不能证明由谁设置：请求日志会说明'}
+  shows: change
+  once:
+    en: 'Consumers that use Nacos weights change its share of calls. With weight 0 it gets none.'
+    zh: '使用 Nacos 权重的消费者会调整其调用比例；权重为 0 时没有调用。'
+  repeats:
+    en: 'Weights keep changing. On 1.x, a new registration overwrites the weight that an operator set.'
+    zh: '权重在反复变化。在 1.x 上，重新注册会覆盖运维设置的权重。'
+  decides:
+    en: 'Search the access log for PUT and POST requests to /ns/instance at that time: they name the sender.'
+    zh: '在访问日志中搜索当时对 /ns/instance 的 PUT 和 POST 请求，其中有发送方。'
 datum-added:
   proves: {en: 'this 1.x node added the instance to the list of the service', zh: '1.x 节点上该服务的列表新增了此实例'}
   not:
@@ -140,6 +415,14 @@ datum:
     en: 'this 1.x node wrote the list of the service; compare it with the line before to see what changed'
     zh: '1.x 节点写入了该服务的列表；与上一行比较即可得知变化'
   not: {en: 'what changed: a single line shows only a state', zh: '单独一行不能证明变化内容：它只是一个状态'}
+  shows: change
+  once:
+    en: 'That list replaces the previous one on this node. Instances that are offline, unhealthy or have weight 0 get no calls.'
+    zh: '该列表取代本节点之前的列表。已下线、不健康或权重为 0 的实例收不到调用。'
+  repeats:
+    en: 'Lists are replaced again and again, and the last one counts. Instances come, go or change, or a peer sends the same list again.'
+    zh: '列表被反复替换，以最后一次为准。可能是实例进出或变化，也可能是其他节点重发了同一列表。'
+  decides: instance-list
 datum-same:
   proves: datum
   not: datum
@@ -148,50 +431,177 @@ datum-same:
 distro-start:
   proves: {en: 'this node began to send a change to the named node', zh: '本节点开始向该对等节点发送变更'}
   not: {en: 'that it arrived: see [DISTRO-END], or the log of the other node', zh: '不能证明已送达：请看 [DISTRO-END] 或对方日志'}
+  shows: transfer
+  once:
+    en: 'A node sends its state after each change. The peer lists what was sent once the result is true.'
+    zh: '节点在每次变更后发送自己的状态。结果为 true 后，对方按所发内容列出实例。'
+  repeats:
+    en: 'The node keeps sending. For one key, that means repeated changes, or retries because the peer''s copy stays different.'
+    zh: '节点在持续发送。若是同一个键，说明它反复变化，或因对方副本始终不一致而重试。'
+  decides:
+    en: 'The DISTRO-END line in protocol-distro.log has the result. The change itself is in naming-server.log of both nodes.'
+    zh: 'protocol-distro.log 中的 DISTRO-END 行给出结果；变更本身见双方的 naming-server.log。'
 distro-end:
   proves: {en: 'this node finished sending a change to the named node; the line says whether it succeeded', zh: '向该对等节点的发送已结束，成败如所示'}
   not: {en: 'that the other node has applied the change: it rebuilds its list up to 600 ms later', zh: '不能证明对方已可见：对方最多在 600 毫秒后重建列表'}
+  shows: transfer
+  once:
+    en: 'With the result true, the peer has received the state of this node, and lists what was sent.'
+    zh: '结果为 true 时，对方已收到本节点的状态，并按所发内容列出实例。'
+  repeats:
+    en: 'The sends reach the peer. For one key, so many mean that it keeps changing, or that the peer''s copy stays different.'
+    zh: '发送已到达对方。若是同一个键，如此频繁说明它反复变化，或对方副本始终不一致。'
+  decides:
+    en: 'The change itself is in naming-server.log of both nodes: search for the client id or the service.'
+    zh: '变更本身见双方的 naming-server.log：搜索客户端 ID 或服务名。'
 distro-receive:
   proves: {en: 'this node received a change; the address in the line is its own', zh: '本节点收到变更；所示地址是它自己'}
   not: {en: 'who sent it, or that it was newer than the data of this node', zh: '不能证明发送者，也不能证明比本地数据更新'}
+  shows: transfer
+  once: client-add
+  repeats: client-add
+  decides: client-add
 distro-sync-cancelled:
   proves: {en: 'this node stopped sending because it considered the other node unhealthy', zh: '本节点认为对方不健康，放弃发送'}
   not: {en: 'that the other node was down: this node only thought so', zh: '不能证明对方停机：只是本节点这样认为'}
+  shows: failure
+  once:
+    en: 'That peer lacks the change for now, so its consumers may get an old list.'
+    zh: '对方暂时缺少这次变更，其消费者可能拿到旧列表。'
+  repeats:
+    en: 'The peer gets no changes from this node while it counts as unhealthy, so the two can list different instances.'
+    zh: '对方被视为不健康期间收不到本节点的变更，两者的实例列表可能不同。'
+  decides: member-report-failed
 distro-verify-cancelled:
   proves: {en: 'this node skipped a verification with an unhealthy node', zh: '对方不健康，本节点跳过一轮校验'}
   not: {en: 'that the data is different', zh: '不能证明数据不一致'}
+  shows: failure
+  once:
+    en: 'One skipped round does no harm: the next follows in 5 s.'
+    zh: '跳过一轮没有影响：5 秒后进行下一轮。'
+  repeats:
+    en: 'The peer''s copies are not repaired. If it runs, it drops the instances of this node after 3 min.'
+    zh: '对方的副本得不到修复。若它仍在运行，3 分钟后会丢弃本节点的实例。'
+  decides: member-report-failed
 distro-sync-failed:
   proves: {en: 'this node failed to send a change to another node', zh: '向对等节点发送变更失败'}
   not: {en: 'that the change never arrived: the node sends it again', zh: '不能证明变更从未同步成功：会重试'}
+  shows: failure
+  once:
+    en: 'The peer may lack the change until a retry works, normally within seconds.'
+    zh: '重试成功前（通常几秒内），对方可能缺少这次变更。'
+  repeats:
+    en: 'The peer misses changes, so its consumers may call removed instances and miss new ones.'
+    zh: '对方收不到变更，其消费者可能调用已移除的实例，也看不到新实例。'
+  decides:
+    en: 'Check that the peer runs, and that this node reaches its port 9849 (1.x: 8848; both by default).'
+    zh: '确认对方在运行，且本节点能访问其 9849 端口（1.x 为 8848，均为默认值）。'
 distro-task-slow:
   proves: {en: 'a sync task took that long on this node', zh: '本节点的一个同步任务耗时如所示'}
   not: {en: 'that anything was lost', zh: '不能证明有数据丢失'}
+  shows: failure
+  once:
+    en: 'The change reached the peer late, if at all, and other changes may have waited behind it.'
+    zh: '这次变更即使送达也已延迟，其他变更可能排在它后面等待。'
+  repeats:
+    en: 'Changes queue up, so the peers show registrations and removals late.'
+    zh: '变更不断积压，其他节点要晚些才能看到注册和移除。'
+  decides:
+    en: 'See in protocol-distro.log whether the slow sends have one target. If so, check that node; otherwise check this node''s CPU and GC log.'
+    zh: '在 protocol-distro.log 中看慢发送是否指向同一目标：是则检查该节点，否则检查本节点的 CPU 和 GC 日志。'
 verify-differs:
   proves: {en: 'a verification found that the other node has a different copy of this client', zh: '校验时对方持有的该客户端数据不一致'}
   not: {en: 'that the difference stays: the responsible node sends the client again at once', zh: '不能证明持续不一致：责任节点会立即重发'}
+  shows: transfer
+  once:
+    en: 'The responsible node sends the client again. Once is normal for a client that is new or has just changed.'
+    zh: '责任节点会重发该客户端的数据。对新的或刚变化的客户端，出现一次属正常。'
+  repeats:
+    en: 'Copies keep differing. If it is one client every 5 s, the repair does not work, and the nodes may list different instances.'
+    zh: '副本持续不一致。若同一客户端每 5 秒出现一次，说明修复无效，各节点的实例列表可能不同。'
+  decides:
+    en: 'Search protocol-distro.log of the responsible node for the client id: DISTRO-END shows whether the new copy was delivered.'
+    zh: '在责任节点的 protocol-distro.log 中搜索客户端 ID：DISTRO-END 显示新副本是否送达。'
 verify-invalid:
   proves: {en: 'this node fetches or sends the data of the client again after a verification', zh: '校验后正在重新拉取或发送该客户端数据'}
   not: {en: 'that data was lost: a repair is routine after a reconnect', zh: '不能证明数据丢失：重连后的修复属于常规'}
+  shows: transfer
+  once: verify-differs
+  repeats: verify-differs
+  decides: verify-differs
 verify-resent:
   proves: verify-invalid
   not: verify-invalid
+  shows: transfer
+  once: verify-differs
+  repeats: verify-differs
+  decides: verify-differs
 checksum-repair:
   proves:
     en: 'this 1.x node found that its data does not match the checksum of another node; it fetches or deletes that data'
     zh: '1.x 节点发现与对方校验和不一致，将拉取或删除数据'
   not: {en: 'which of the two nodes was right', zh: '不能证明哪一方正确'}
+  shows: transfer
+  once:
+    en: 'Without keys, the two nodes agreed, which is routine. Lists that are named are fetched again or removed here.'
+    zh: '没有列出键表示两节点一致，属例行情况。列出的列表会在本节点重新拉取或删除。'
+  repeats:
+    en: 'A round every 5 s is routine. Only a key that is named in every round means that its list is not repaired.'
+    zh: '每 5 秒一轮属例行情况。只有同一个键每轮都出现，才说明其列表没有得到修复。'
+  decides:
+    en: 'If a key is named, ask both nodes for the instances of that service, and compare the lists.'
+    zh: '若列出了键，请分别向两个节点查询该服务的实例并比较。'
 owner-conflict:
   proves: {en: 'this node and another node both think that they are responsible for the same key', zh: '对方声称负责一个本节点也认为自己负责的键'}
   not: {en: 'which member list is right', zh: '不能证明哪一方的成员列表正确'}
+  shows: failure
+  once:
+    en: 'The two nodes had different lists of healthy members. That is normal for some seconds after a node starts or stops.'
+    zh: '两个节点的健康成员列表不同。节点启停后的几秒内属正常。'
+  repeats:
+    en: 'The nodes disagree about their members, so lists are not repaired, and instances that are alive may be removed.'
+    zh: '各节点对成员的看法不一致，列表得不到修复，存活的实例也可能被移除。'
+  decides:
+    en: 'Compare conf/cluster.conf on all nodes, and the last "healthy server list changed" line in their naming-server.log.'
+    zh: '比较各节点的 conf/cluster.conf，以及各自 naming-server.log 中最后一条“healthy server list changed”。'
 redirect-refused:
   proves: {en: 'this node refused a forwarded request: it thinks that it is not responsible', zh: '本节点拒绝了转发请求：它认为自己不负责'}
   not: {en: 'that the request was wrong: the two nodes have different member lists', zh: '不能证明请求有误：两边成员列表不同'}
+  shows: failure
+  once:
+    en: 'That registration, removal or heartbeat was not executed. This is normal for some seconds after a node starts or stops.'
+    zh: '这次注册、删除或心跳未被执行。节点启停后的几秒内属正常。'
+  repeats:
+    en: 'Forwarded registrations and heartbeats keep failing, so instances that are alive can be missing or expire.'
+    zh: '转发的注册和心跳持续失败，存活的实例可能缺失或过期。'
+  decides: owner-conflict
 forward-failed:
   proves: {en: 'this node could not forward a request to the responsible node', zh: '本节点未能将请求转发给责任节点'}
   not: {en: 'that nothing was executed there: the answer may have been lost', zh: '不能证明对方未执行：可能只是响应丢失'}
+  shows: failure
+  once:
+    en: 'The caller got an error. The responsible node may still have executed the request.'
+    zh: '调用方收到了错误，但责任节点可能已执行该请求。'
+  repeats:
+    en: 'Registrations and heartbeats that belong to that node fail here, so instances that are alive can expire.'
+    zh: '归该节点负责的注册和心跳在这里失败，存活的实例可能过期。'
+  decides:
+    en: 'Check that the named address is a running member, and that this node reaches its HTTP port.'
+    zh: '确认所列地址是运行中的成员，且本节点能访问其 HTTP 端口。'
 snapshot-loaded:
   proves: {en: 'this node is starting and tried to load the data of the named node; the line says whether it succeeded or failed', zh: '本节点启动时从该对等节点加载全量数据，成败如所示'}
   not: {en: 'that loading from other nodes failed too', zh: '不能证明其他对等节点也无法提供数据'}
+  shows: transfer
+  once:
+    en: 'A starting node has incomplete lists until one such load succeeds.'
+    zh: '启动中的节点在某次加载成功之前，列表是不完整的。'
+  repeats:
+    en: 'The load is repeated, so it keeps failing or the node keeps restarting. Its lists may be incomplete.'
+    zh: '加载反复进行，说明它持续失败或节点反复重启，其列表可能不完整。'
+  decides:
+    en: 'Search protocol-distro.log for "load snapshot data success" after the last start.'
+    zh: '在 protocol-distro.log 中搜索最近一次启动后的“load snapshot data success”。'
+  patterns: [protocol-distro.snapshot]
 
 # Pushes
 push:
@@ -199,23 +609,85 @@ push:
     en: 'this node rebuilt the list of the service and pushed it to that subscriber; the sizes are the numbers of instances'
     zh: '本节点重建了该服务的列表并推送给该订阅者；数字表示列表大小'
   not: {en: 'which instance changed, or that the subscriber used the list', zh: '不能证明是哪个实例变化，也不能证明订阅者采用了列表'}
+  shows: transfer
+  once:
+    en: 'The subscriber got the list. Its load balancer may use the old one for another 35 s.'
+    zh: '订阅者已收到列表；其负载均衡器可能再使用旧列表 35 秒。'
+  repeats:
+    en: 'Pushes keep going out. For one service and subscriber, that means that the service keeps changing, or the subscriber keeps subscribing again.'
+    zh: '推送持续发出。若是同一服务和订阅者，说明服务反复变化，或订阅者反复重新订阅。'
+  decides:
+    en: 'Search the subscriber''s naming.log for "current ips" and the service: that line has the addresses.'
+    zh: '在订阅者的 naming.log 中搜索“current ips”和服务名，该行列出了地址。'
 push-answered:
   proves: {en: 'a push over UDP reached a subscriber on that host', zh: 'UDP 推送到达了该主机上的一个订阅者'}
   not: {en: 'which list it was, or that other subscribers there got theirs', zh: '不能证明是哪个列表，也不能证明该主机上的其他订阅者收到了推送'}
+  shows: transfer
+  once:
+    en: 'UDP pushes can reach that host, and its answers reach this node.'
+    zh: 'UDP 推送能到达该主机，其应答也能到达本节点。'
+  repeats:
+    en: 'The subscriber keeps answering pushes, so UDP works in both directions.'
+    zh: '订阅者持续应答推送，说明 UDP 双向可达。'
+  decides: push
 push-scheduled:
   proves: {en: 'this node sent a changed list of the service to a subscriber on that host, over UDP', zh: '本节点通过 UDP 向该主机上的订阅者发送了该服务的新列表'}
   not: {en: 'that it arrived, or what was in the list', zh: '不能证明推送已送达，也看不出列表的内容'}
+  shows: transfer
+  once:
+    en: 'A UDP push can be lost. The subscriber also asks for the list every 10 s.'
+    zh: 'UDP 推送可能丢失；订阅者还会每 10 秒主动查询列表。'
+  repeats:
+    en: 'Lists are pushed again and again, so instances keep coming, going or changing their health.'
+    zh: '列表被反复推送，说明实例在不断进出或健康状态在变化。'
+  decides:
+    en: 'Search naming-push.log for "received ack" and the IP of the subscriber.'
+    zh: '在 naming-push.log 中搜索“received ack”和订阅者的 IP。'
+  patterns: [naming-push.udp-sent, naming-push.queued]
 push-failed:
   proves: {en: 'this push of a change did not reach that subscriber', zh: '这次推送未能通知该订阅者'}
   not: {en: 'that the subscriber never got the change: the node tries again, and clients also ask for the list', zh: '不能证明最终未通知：会重试，客户端也会主动拉取'}
+  shows: failure
+  once:
+    en: 'The subscriber keeps its old list until a retry or its own next query works. It may just have stopped.'
+    zh: '在重试或其下一次查询成功前，订阅者仍使用旧列表。它也可能只是已经停止。'
+  repeats:
+    en: 'Subscribers that still run learn of changes late, so they may call removed instances and miss new ones.'
+    zh: '仍在运行的订阅者较晚得知变更，可能调用已移除的实例，也看不到新实例。'
+  decides:
+    en: 'Check whether the subscriber still runs. If so, "current ips" in its naming.log shows the list that it has.'
+    zh: '确认订阅者是否仍在运行；若是，其 naming.log 中的“current ips”显示它持有的列表。'
+  patterns: [naming-push.reason, naming-push.task-failed]
 
 # Members
 healthy-list-changed:
   proves: {en: 'the list of healthy members changed on this node, so instances get a different responsible node', zh: '本节点的健康成员列表发生变化，实例的责任节点随之改变'}
   not: {en: 'that other nodes have the same list', zh: '不能证明其他节点的列表相同'}
+  shows: change
+  once:
+    en: 'That is normal when a node starts or stops. In a cluster, many instances that send heartbeats move to another responsible node.'
+    zh: '节点启停时属正常。在集群中，许多发送心跳的实例会更换责任节点。'
+  repeats:
+    en: 'Members keep coming and going. Each time instances move to another responsible node, which may remove some that are alive.'
+    zh: '成员反复进出。每次实例都会更换责任节点，新的责任节点可能移除存活的实例。'
+  decides:
+    en: 'Search nacos-cluster.log for the member that came or left, and check whether it restarted at that time.'
+    zh: '在 nacos-cluster.log 中搜索加入或离开的成员，并确认它当时是否重启。'
+  patterns: [naming-server.healthy-list-changed-v1, naming-server.threshold]
 member-report-failed:
   proves: {en: 'this node could not reach the named node with its report', zh: '本节点未能向该对等节点上报'}
   not: {en: 'that the other node is down: the network between them may be broken', zh: '不能证明对方停机：可能只是网络不通'}
+  shows: failure
+  once:
+    en: 'One failure is normal while a peer starts or stops.'
+    zh: '对方启停期间，失败一次属正常。'
+  repeats:
+    en: 'The peer is down or cannot be reached. If it runs, the two nodes can list different instances.'
+    zh: '对方已停止或无法访问。若它仍在运行，两个节点的实例列表可能不同。'
+  decides:
+    en: 'Check that the peer runs, and that this node reaches its ports: by default 8848, and from 2.0 also 9849.'
+    zh: '确认对方在运行，且本节点能访问其端口：默认 8848，2.0 起还有 9849。'
+  patterns: [naming-server.status-clean-failed, naming-server.cluster-state-failed, naming-server.status-report-failed]
 member-unhealthy:
   proves: member-report-failed
   not: member-report-failed
@@ -227,6 +699,14 @@ identity-refused:
 member-state:
   proves: {en: 'this node sees the named node in that state', zh: '在本节点看来对方处于该状态'}
   not: {en: 'that other nodes see the same state', zh: '不能证明其他节点也这样认为'}
+  shows: change
+  once:
+    en: 'Only members that count as healthy get changes from this node, and are responsible for instances.'
+    zh: '只有被视为健康的成员才会收到本节点的变更，并负责实例。'
+  repeats:
+    en: 'Member states are reported again and again. If one member''s state alternates, it restarts, stalls or loses its network.'
+    zh: '成员状态被反复报告。若同一成员的状态来回变化，说明它在重启、卡顿或网络中断。'
+  decides: healthy-list-changed
 member-list:
   proves: {en: 'this node has the member list that is shown', zh: '本节点的成员列表如所示'}
   not: {en: 'that the members are healthy', zh: '不能证明这些成员健康'}
@@ -238,12 +718,32 @@ members-awaited:
   not:
     en: 'that something is wrong: a standalone server has no other members, and a cluster may still be starting'
     zh: '不能证明有误：单机模式没有其他成员，集群也可能仍在启动'
+  shows: failure
+  once:
+    en: 'The node has no peer to load instances from. That is normal for a moment while a cluster starts.'
+    zh: '节点没有可加载实例的其他成员。集群启动时短暂出现属正常。'
+  repeats:
+    en: 'The node knows no other member, so it gets no instances from peers and may never finish starting.'
+    zh: '节点不知道其他成员，无法从它们获得实例，可能一直无法完成启动。'
+  decides:
+    en: 'Check that conf/cluster.conf lists all members, one host:port per line. Start a single server with -m standalone.'
+    zh: '确认 conf/cluster.conf 列出全部成员，每行一个 host:port。单机请用 -m standalone 启动。'
 members-unreadable:
   proves: {en: 'this node could not read its cluster.conf', zh: '本节点无法读取 cluster.conf'}
   not: {en: 'that the files of other nodes are right', zh: '不能证明其他节点的该文件正确'}
 self-unlisted:
   proves: {en: 'the address that this node uses is not in its cluster.conf', zh: '本节点自身使用的地址不在它的 cluster.conf 中'}
   not: {en: 'which of the two is wrong', zh: '不能证明是地址还是列表有误'}
+  shows: failure
+  once:
+    en: 'The other members may not know this node by that address, and then refuse its requests.'
+    zh: '其他成员可能不认识本节点的这个地址，从而拒绝其请求。'
+  repeats:
+    en: 'The node stays outside the cluster, so its lists can differ from those of the members.'
+    zh: '节点一直处于集群之外，其列表可能与各成员不同。'
+  decides:
+    en: 'Compare the address with conf/cluster.conf. Correct the file, or set nacos.inetutils.ip-address.'
+    zh: '将该地址与 conf/cluster.conf 对照；修正该文件，或设置 nacos.inetutils.ip-address。'
 stranger-reported:
   proves: {en: 'a node reports to this node as a member, but is not in its member list', zh: '某节点以成员身份上报，但不在本节点的成员列表中'}
   not: {en: 'whose list is wrong', zh: '不能证明哪一方的列表有误'}
@@ -333,15 +833,43 @@ config-changed:
 raft-leader:
   proves: {en: 'this node sees that leader in the raft group', zh: '在本节点看来，该 Raft 组有此 Leader'}
   not: {en: 'that all members follow it', zh: '不能证明所有成员都跟随'}
+  shows: change
+  once:
+    en: 'While the group has a leader, its data can be changed: persistent instances, switches or, from 2.0, offline states.'
+    zh: '该组有 Leader 时才能修改其数据：持久实例、开关，以及 2.0 起的下线状态。'
+  repeats:
+    en: 'One line for each group is normal. If the leader of one group keeps changing, writes fail during each election.'
+    zh: '每个组一行属正常。若同一组的 Leader 反复变化，每次选举期间写入都会失败。'
+  decides:
+    en: 'alipay-jraft.log has the elections; for the old raft of 1.x, read naming-raft.log.'
+    zh: '选举过程见 alipay-jraft.log；1.x 的旧 Raft 见 naming-raft.log。'
 raft-became-leader:
   proves: raft-leader
   not: raft-leader
 raft-no-leader:
   proves: {en: 'this node sees no leader in the raft group', zh: '在本节点看来，该 Raft 组没有 Leader'}
   not: {en: 'that the group has no leader: this node may be cut off', zh: '不能证明该组没有 Leader：可能只是本节点失联'}
+  shows: failure
+  once:
+    en: 'An election normally takes seconds. Until it ends, persistent instances cannot be changed through this node.'
+    zh: '选举通常只需几秒。结束之前无法通过本节点修改持久实例。'
+  repeats:
+    en: 'Persistent instances, services and switches cannot be changed through this node. Ephemeral instances do not need raft.'
+    zh: '无法通过本节点修改持久实例、服务和开关。临时实例不依赖 Raft。'
+  decides:
+    en: 'Check that more than half of the members run and reach each other, and that all have the same conf/cluster.conf.'
+    zh: '确认过半成员在运行且互相可达，并且各节点的 conf/cluster.conf 相同。'
 vote-refused:
   proves: {en: 'another node answered the vote request with an error', zh: '对方以错误响应了投票请求'}
   not: {en: 'that the other node was down: it answered. This node may be missing from its member list', zh: '不能证明对方停机：对方有应答，可能是其成员列表中没有本节点'}
+  shows: failure
+  once:
+    en: 'The peer runs, but it may be starting, not know this node, or have moved to the new raft.'
+    zh: '对方在运行，但可能正在启动、不认识本节点，或已改用新的 Raft。'
+  repeats:
+    en: 'The node does not get that peer''s vote. Without any leader, persistent instances cannot be changed.'
+    zh: '节点得不到对方的选票。若没有任何 Leader，就无法修改持久实例。'
+  decides: raft-no-leader
 raft-pre-vote:
   proves: {en: 'a member asked for an election because it had not heard from its leader', zh: '有成员因未收到 Leader 消息而请求选举'}
   not: {en: 'that the leader was gone: other members may still reach it', zh: '不能证明 Leader 已失效：其他成员可能仍认可'}
@@ -374,14 +902,40 @@ raft-apply-failed:
     en: 'this node could not apply a change that the group had committed: its offline states and metadata may be different'
     zh: '该组已提交的内容未能在本节点生效：下线状态与元数据可能与他处不同'
   not: {en: 'that other nodes failed too', zh: '不能证明其他节点也失败'}
+  shows: failure
+  once:
+    en: 'An offline, online or metadata change may be missing on this node, so an offline instance can still get calls.'
+    zh: '本节点可能缺少某次上下线或元数据变更，已下线的实例可能仍被调用。'
+  repeats:
+    en: 'Offline, online and metadata changes do not take effect on this node.'
+    zh: '上下线和元数据变更在本节点不生效。'
+  decides:
+    en: 'Read the stack trace below the line, and alipay-jraft.log at that time. Then check the instance in the console.'
+    zh: '查看该行下方的堆栈和当时的 alipay-jraft.log，然后在控制台核对实例。'
 
 # Nodes
 node-starting:
   proves: {en: 'the server process is starting or has started', zh: '服务进程开始启动或启动完成'}
   not: {en: 'why it had stopped before', zh: '不能证明此前为何停止'}
+  shows: change
+  once:
+    en: 'The node has just started, so its lists may be incomplete until it has loaded them or the clients have registered again.'
+    zh: '节点刚启动，在加载完成或客户端重新注册之前，列表可能不完整。'
+  repeats:
+    en: 'A start writes several such lines. If they come back after minutes, the node may be restarting.'
+    zh: '一次启动会写多条此类日志。若几分钟后再次出现，节点可能在反复重启。'
+  decides:
+    en: 'Search start.out or nacos.log for "Nacos started successfully", or for the error that ended the start.'
+    zh: '在 start.out 或 nacos.log 中搜索“Nacos started successfully”，或导致启动失败的错误。'
 naming-starting:
   proves: {en: 'the node is starting, or has not loaded the registry since its start', zh: '节点正在启动，或启动后尚未加载注册表'}
   not: {en: 'that the start succeeds', zh: '不能证明启动成功'}
+  shows: change
+  once: node-starting
+  repeats:
+    en: 'The node is still starting, or starts again and again. Its lists may be incomplete.'
+    zh: '节点仍在启动，或在反复启动，其列表可能不完整。'
+  decides: node-starting
 still-starting:
   proves: {en: 'the server has not finished starting', zh: '服务端尚未完成启动'}
   not: {en: 'that the start fails: every node of a cluster writes this until it is up', zh: '不能证明启动失败：集群节点在就绪前都会输出该日志'}
@@ -394,6 +948,17 @@ part-started:
 node-stopping:
   proves: {en: 'the server process is shutting down normally', zh: '服务进程正在自行关闭'}
   not: {en: 'who asked for it', zh: '不能证明由谁发起'}
+  shows: change
+  once:
+    en: 'Its clients must use another node, or wait until it is back. Errors during a shutdown are usually harmless.'
+    zh: '其客户端须改用其他节点，或等它恢复。关闭过程中的错误通常无害。'
+  repeats:
+    en: 'The shutdown takes long, or the node is stopped again and again.'
+    zh: '关闭耗时很长，或节点被反复停止。'
+  decides:
+    en: 'nacos.log shows whether a start failed just before. Otherwise see the events of the service manager or container for who stopped it.'
+    zh: 'nacos.log 显示此前是否启动失败；否则请查看服务管理器或容器的事件，确认是谁停止了它。'
+  patterns: [naming-server.stopping, naming-server.http-client-close-failed]
 shell-on-windows:
   proves: {en: 'somebody ran startup.sh with Java for Windows', zh: '有人用 Windows 版 Java 运行了 startup.sh'}
   not: {en: 'that this was the last start', zh: '不能证明这是最后一次启动'}
@@ -411,12 +976,606 @@ upgrade-pending:
     en: 'some members are not yet on 2.x and ready: this node works like 1.x, refuses gRPC clients, and checks again in 5 s'
     zh: '并非所有成员都已升级到 2.x 并就绪：本节点以 1.x 方式工作，拒绝 gRPC 客户端，5 秒后再次检查'
   not: {en: 'which member is not ready', zh: '不能证明是哪个成员尚未就绪'}
+  shows: change
+  once:
+    en: 'That is normal in the first minute after a start of 2.0. Until it ends, gRPC clients are refused.'
+    zh: '2.0 启动后的第一分钟内属正常。结束之前 gRPC 客户端会被拒绝。'
+  repeats:
+    en: 'The node still works as 1.x and refuses gRPC clients. If that lasts for minutes, a member is down, old or not ready.'
+    zh: '节点仍以 1.x 方式工作并拒绝 gRPC 客户端。若持续数分钟，说明有成员停机、版本过旧或未就绪。'
+  decides:
+    en: 'GET /nacos/v1/core/cluster/nodes shows version and readyToUpgrade for each member.'
+    zh: 'GET /nacos/v1/core/cluster/nodes 显示各成员的 version 和 readyToUpgrade。'
 upgraded-to-v2:
   proves: {en: 'from now on this node works in 2.x mode, which keeps offline states', zh: '从此刻起本节点运行 2.x 内核，会记住下线状态'}
   not: {en: 'that the other nodes do the same', zh: '不能证明其他节点也已升级'}
+  shows: change
+  once:
+    en: 'The node accepts gRPC clients from now on.'
+    zh: '节点从此接受 gRPC 客户端。'
+  repeats:
+    en: 'The node switches again and again, so it restarts or falls back to 1.x in between.'
+    zh: '节点反复切换，说明其间重启过或退回了 1.x。'
+  decides: upgrade-pending
 copy-failed:
   proves: {en: 'this node received data from a peer, and could not apply it', zh: '本节点收到了其他节点的数据，但未能应用'}
   not: {en: 'that the peer will send it again', zh: '不能证明对方会重新发送'}
+  shows: failure
+  once:
+    en: 'A change may be missing from a list until the next change or verification repairs it.'
+    zh: '列表可能缺少某次变更，直到下一次变更或校验将其修复。'
+  repeats:
+    en: 'Changes keep getting lost, so consumers may get old lists.'
+    zh: '变更持续丢失，消费者可能拿到旧列表。'
+  decides:
+    en: 'Read the stack trace below the line, if it has one. Ask every node for the instances of the service, and compare.'
+    zh: '如有堆栈请先查看；再向每个节点查询该服务的实例并比较。'
+  patterns:
+    - naming-distro.failed
+    - naming-distro.no-data
+    - naming-distro.empty-sync
+    - naming-server.serializer-failed
+    - naming-server.service-update-failed
 raft-snapshot-loaded:
   proves: {en: 'this node took its persistent instances from a snapshot', zh: '本节点从快照恢复了持久实例'}
   not: {en: 'which instances that added or removed', zh: '不能证明因此增删了哪些实例'}
+
+# Further kinds: lines without an event, or with another consequence than their event.
+# `request-failed` is for any access line with a status of 400 or more.
+request-failed:
+  shows: failure
+  once:
+    en: 'The caller got an error. With 4xx the request was refused; with 5xx a change may still have been applied.'
+    zh: '调用方收到了错误。4xx 表示请求被拒绝；5xx 时变更仍可能已生效。'
+  repeats:
+    en: 'The sender keeps getting errors, so do not rely on what it tries to read or change.'
+    zh: '发送方持续收到错误，不能认为它的读取或修改已经成功。'
+  decides:
+    en: 'For 401 or 403, check the login and permissions; for 404, 410 or 501, the path and version. Otherwise read nacos.log and naming-server.log.'
+    zh: '401、403 请检查账号和权限；404、410、501 请检查路径和版本；其他情况请查看 nacos.log 和 naming-server.log。'
+beat-restores:
+  shows: addition
+  once:
+    en: 'Some process still sends heartbeats for it, so a deletion does not last.'
+    zh: '仍有进程在为它发送心跳，因此删除不会持久。'
+  repeats:
+    en: 'Instances are removed and come back again and again. A deletion does not last while a process sends their heartbeats.'
+    zh: '实例被反复移除又恢复。只要有进程在发送心跳，删除就不会持久。'
+  decides: beat
+  patterns: [naming-server.client-beat-restores]
+instances-added:
+  shows: addition
+  once:
+    en: 'Consumers that ask this node now get these instances, unless they are offline or unhealthy.'
+    zh: '向本节点查询的消费者现在能得到这些实例，除非它们已下线或不健康。'
+  repeats:
+    en: 'Instances keep entering the list. One that is added again and again was removed in between.'
+    zh: '不断有实例加入列表。同一实例被反复加入，说明其间被移除过。'
+  decides: instance-list
+  patterns: [naming-event.ip-new]
+service-created:
+  shows: addition
+  once:
+    en: 'That is normal for a first registration, or after a restart of the node.'
+    zh: '首次注册或节点重启后出现属正常。'
+  repeats:
+    en: 'Services or clusters keep being created. If the name is the same, it was empty or removed in between.'
+    zh: '不断有服务或集群被创建。若名称相同，说明其间它曾为空或被移除。'
+  decides:
+    en: 'Check in the console that its namespace, group and cluster are those that the consumers ask for.'
+    zh: '在控制台确认其命名空间、分组和集群与消费者查询的一致。'
+  patterns:
+    - naming-distro.creating-service
+    - naming-server.creating-empty-service
+    - naming-server.new-service
+    - naming-server.new-cluster
+    - naming-server.update-cluster
+settings-changed:
+  shows: change
+  once:
+    en: 'Metadata, selectors, health checks and the protection threshold can change which instances consumers call.'
+    zh: '元数据、选择器、健康检查和保护阈值都可能改变消费者调用哪些实例。'
+  repeats:
+    en: 'Settings are written again and again, and the last write counts.'
+    zh: '设置被反复写入，以最后一次为准。'
+  decides:
+    en: 'The page of the service in the console shows the current settings.'
+    zh: '控制台的服务详情页显示当前设置。'
+  patterns:
+    - naming-server.service-updated
+    - naming-raft.v1-datum
+    - access.v1.cluster
+    - access.v1.metadata-batch-put
+    - access.v1.metadata-batch-delete
+    - access.v2.metadata-batch-put
+    - access.v2.metadata-batch-delete
+    - access.v3-admin.metadata-batch-put
+    - access.v3-admin.metadata-batch-delete
+service-request:
+  shows: change
+  once:
+    en: 'A GET changes nothing. Other methods create, change or delete the service; one with instances cannot be deleted.'
+    zh: 'GET 不改变任何内容；其他方法会创建、修改或删除服务，仍有实例的服务不能删除。'
+  repeats:
+    en: 'Repeated GET requests are harmless. With other methods, somebody keeps changing the service.'
+    zh: '重复的 GET 无害；若是其他方法，说明有人在反复修改服务。'
+  decides: settings-changed
+  patterns: [access.v1.service, access.v2.service-one, access.v3.service]
+instance-read:
+  shows: transfer
+  once:
+    en: 'Reading changes nothing, and the line does not show the answer.'
+    zh: '读取不会改变任何内容，该行也看不出应答内容。'
+  repeats:
+    en: 'A client, a console or a monitor asks regularly. That changes no list.'
+    zh: '客户端、控制台或监控在定期查询，这不会改变列表。'
+  decides:
+    en: 'Send the same request to this node to see the answer.'
+    zh: '向本节点发送同一请求即可看到应答。'
+  patterns:
+    - access.v1.detail
+    - access.v2.detail
+    - access.v3-client.detail
+    - access.v3-admin.detail
+    - access.v1.names-old
+    - access.v1.catalog-service
+    - access.v1.catalog-services
+    - access.v1.service-other
+    - access.v1.services
+    - access.v1.subscribers
+    - access.v2.clients
+    - access.v3.clients
+    - access.v2.service
+    - access.v3.services
+    - access.prometheus
+health-set-by-api:
+  shows: change
+  once:
+    en: 'Consumers do not call an unhealthy instance. Without a health checker, the state stays until somebody sets it again.'
+    zh: '消费者不会调用不健康的实例。没有健康检查时，该状态会保持到再次被设置。'
+  repeats:
+    en: 'A script or an external checker keeps setting the health, and so decides whether the instance gets calls.'
+    zh: '有脚本或外部检查器在持续设置健康状态，从而决定实例是否被调用。'
+  decides:
+    en: 'Search the access log for PUT requests with "/health": they name the sender.'
+    zh: '在访问日志中搜索带“/health”的 PUT 请求，其中有发送方。'
+  patterns: [naming-event.health-by-api, access.v1.health, access.v1.health-instance, access.v2.health, access.v3.health]
+active-check-failed:
+  shows: failure
+  once:
+    en: 'Consumers stop calling the instance. A persistent instance stays listed until somebody deregisters it.'
+    zh: '消费者不再调用该实例。持久实例会一直留在列表中，直到被注销。'
+  repeats:
+    en: 'Probes keep failing, and an instance gets no calls until one succeeds.'
+    zh: '探测持续失败，实例在探测成功之前收不到调用。'
+  decides:
+    en: 'From the Nacos host, connect to the port that is checked. The console shows the check under the cluster of the service.'
+    zh: '从 Nacos 主机连接被检查的端口。检查方式见控制台中该服务的集群配置。'
+  patterns: [naming-event.check-unhealthy]
+active-check-passed:
+  shows: change
+  once:
+    en: 'Consumers call the instance again unless it is offline.'
+    zh: '只要实例未下线，消费者会恢复调用。'
+  repeats:
+    en: 'Instances keep recovering, so probes failed in between. Their calls come and go.'
+    zh: '实例反复恢复，说明其间探测失败过，调用时有时无。'
+  decides: active-check-failed
+  patterns: [naming-event.check-healthy]
+active-check-step:
+  shows: transfer
+  once:
+    en: 'The health of the instance stays as it was: by default, it takes several equal results in a row to change it.'
+    zh: '实例的健康状态保持不变：默认需要连续多次相同结果才会改变。'
+  repeats:
+    en: 'Checks go on without changing the health. Lines with IP-DISABLED mean that probes fail.'
+    zh: '检查在继续，健康状态未变。带 IP-DISABLED 的行表示探测失败。'
+  decides: active-check-failed
+  patterns: [naming-event.check-undecided]
+health-synced:
+  shows: change
+  once:
+    en: 'This node took over the result of the responsible node. Consumers call the instance only while it is healthy.'
+    zh: '本节点采用了责任节点的结果。实例只有健康时才会被调用。'
+  repeats:
+    en: 'Health keeps changing on the responsible node, or the two nodes keep disagreeing. Calls to these instances come and go.'
+    zh: '健康状态在责任节点上反复变化，或两个节点持续不一致，这些实例的调用时有时无。'
+  decides:
+    en: 'Search naming-event.log of the other nodes for the address: the responsible node logs the reason.'
+    zh: '在其他节点的 naming-event.log 中搜索该地址：责任节点记录了原因。'
+  patterns: [naming-event.sync-unhealthy, naming-event.sync-healthy]
+health-copied:
+  shows: transfer
+  once:
+    en: 'On 1.x, nodes compare health separately from the lists, so it can differ between them for some seconds.'
+    zh: '1.x 节点之间的健康状态与列表分开比对，因此可能有几秒不一致。'
+  repeats:
+    en: 'The nodes keep exchanging health. If it is always one service, they may disagree about its healthy instances.'
+    zh: '节点之间持续交换健康状态。若总是同一服务，它们对其健康实例的看法可能不一致。'
+  decides:
+    en: 'Ask every node for the instances of the service, and compare which are healthy.'
+    zh: '向每个节点查询该服务的实例，比较哪些是健康的。'
+  patterns: [naming-event.health-list, naming-server.health-sync, naming-server.status-sync-done, naming-server.checksum-request]
+check-broken:
+  shows: failure
+  once:
+    en: 'The result of one check may be late or missing. That says nothing about the instance itself.'
+    zh: '某次检查的结果可能延迟或缺失，这不能说明实例本身的状况。'
+  repeats:
+    en: 'The health that the node shows may be out of date, so a dead instance can still get calls.'
+    zh: '节点显示的健康状态可能已过时，失效实例可能仍被调用。'
+  decides:
+    en: 'Read the stack trace below the line, if it has one, and check the CPU and GC log of this node.'
+    zh: '如有堆栈请先查看，并检查本节点的 CPU 和 GC 日志。'
+  patterns: [naming-event.cancel-failed, naming-server.check-close-failed, naming-server.check-interceptor, naming-server.check-overdue]
+checksum-skipped:
+  shows: failure
+  once:
+    en: 'One skipped round is routine: the next follows in 5 s.'
+    zh: '跳过一轮属例行情况：5 秒后进行下一轮。'
+  repeats:
+    en: 'Lists from that peer are not repaired, so a missed change stays missing, and the nodes can list different instances.'
+    zh: '来自对方的列表得不到修复，漏掉的变更会一直缺失，各节点的实例列表可能不同。'
+  decides:
+    en: 'Compare the instances of a service on both nodes. A thread dump (jstack) of this node shows whether onReceiveChecksums is stuck.'
+    zh: '比较两个节点上同一服务的实例。本节点的线程转储（jstack）可显示 onReceiveChecksums 是否卡住。'
+  patterns: [naming-distro.checksum-busy]
+sync-broken:
+  shows: failure
+  once:
+    en: 'One round of sending or verifying was lost. The next one normally makes up for it.'
+    zh: '一轮发送或校验未完成，下一轮通常会补上。'
+  repeats:
+    en: 'The copies on the peers are not kept up to date, so the nodes can list different instances.'
+    zh: '其他节点上的副本得不到更新，各节点的实例列表可能不同。'
+  decides: copy-failed
+  patterns: [naming-distro.sync-error, protocol-distro.verify-failed]
+fetch-failed:
+  shows: failure
+  once:
+    en: 'This node may lack instances of that peer until a later attempt works. That is normal while the peer is starting.'
+    zh: '在后续尝试成功前，本节点可能缺少对方的实例。对方启动期间属正常。'
+  repeats:
+    en: 'The node cannot catch up with the peer, so its consumers may get incomplete or old lists.'
+    zh: '节点无法追上对方的数据，其消费者可能拿到不完整或过时的列表。'
+  decides: member-report-failed
+  patterns: [naming-distro.fetch-failed, protocol-distro.snapshot-failed]
+sync-step:
+  shows: transfer
+  once:
+    en: 'That is a normal step in keeping lists up to date, and no sign of a fault.'
+    zh: '这是保持列表更新的正常步骤，不表示故障。'
+  repeats:
+    en: 'Such lines come with every change or verification, so many of them are normal.'
+    zh: '每次变更或校验都会产生此类日志，数量多属正常。'
+  decides:
+    en: 'Search naming-server.log for the client id or the service to see what changed.'
+    zh: '在 naming-server.log 中搜索客户端 ID 或服务名，查看发生了什么变化。'
+  patterns:
+    - naming-distro.sync-detail
+    - naming-distro.notified
+    - naming-distro.batch-null
+    - naming-server.sync-sending
+    - protocol-distro.scheduled
+    - protocol-distro.verify
+    - protocol-distro.nothing-to-send
+push-merged:
+  shows: transfer
+  once:
+    en: 'Nothing is lost: subscribers get one list with both changes.'
+    zh: '没有丢失：订阅者会收到一份包含两次变更的列表。'
+  repeats:
+    en: 'Services often change more than once within 0.5 s. That is normal during a deployment; otherwise instances may be flapping.'
+    zh: '服务经常在 0.5 秒内多次变化。发布期间属正常，否则实例可能在反复进出。'
+  decides: sync-step
+  patterns: [naming-push.merged]
+push-retried:
+  shows: failure
+  once:
+    en: 'The subscriber may have missed a push. If it runs, it gets the list with its next query, within 10 s.'
+    zh: '订阅者可能漏掉了一次推送。若它仍在运行，会在 10 秒内的下一次查询中拿到列表。'
+  repeats:
+    en: 'UDP pushes do not work, so running subscribers learn of changes up to 10 s late.'
+    zh: 'UDP 推送不通，运行中的订阅者最多晚 10 秒得知变更。'
+  decides:
+    en: 'Check that the subscriber still runs, and that UDP passes in both directions between it and this node.'
+    zh: '确认订阅者仍在运行，且它与本节点之间的 UDP 双向可达。'
+  patterns: [naming-push.udp-retried, naming-push.udp-failed, naming-push.udp-ack-failed, naming-server.subscriber-add-failed]
+list-empty:
+  shows: transfer
+  once:
+    en: 'The node had no instance to give to that consumer.'
+    zh: '节点没有可提供给该消费者的实例。'
+  repeats:
+    en: 'Consumers keep getting no instance: no provider is registered under the name that they ask for.'
+    zh: '消费者一直得不到实例：它们查询的名称下没有已注册的提供者。'
+  decides:
+    en: 'Compare the namespace, group, cluster and service name of the consumer with those of the provider.'
+    zh: '比较消费者与提供者的命名空间、分组、集群和服务名。'
+  patterns: [naming-server.no-instance, naming-push.empty-push]
+watch-notified:
+  shows: transfer
+  once:
+    en: 'That concerns only clients that watch a pattern of service names, not the instances of a service.'
+    zh: '这只涉及按模式监听服务名的客户端，与服务的实例无关。'
+  repeats:
+    en: 'Services keep coming and going, or clients keep starting to watch.'
+    zh: '服务在不断出现和消失，或不断有客户端开始监听。'
+  decides: sync-step
+  patterns: [naming-server.fuzzy-watch, naming-push.fuzzy-told]
+client-already-gone:
+  shows: failure
+  once:
+    en: 'The request changed nothing. A client that still runs reconnects and registers again.'
+    zh: '该请求未改变任何内容。仍在运行的客户端会重连并重新注册。'
+  repeats:
+    en: 'Requests keep being ignored, so the instances of these clients may be missing.'
+    zh: '请求持续被忽略，这些客户端的实例可能缺失。'
+  decides: client-disconnect
+  patterns: [naming-server.client-already-gone]
+metadata-kept:
+  shows: change
+  once:
+    en: 'An instance that was taken offline still gets no calls.'
+    zh: '已被下线的实例仍然收不到调用。'
+  repeats:
+    en: 'Instances keep leaving and coming back in time to keep their offline state and weight.'
+    zh: '实例反复离开又及时回来，因此保留了下线状态和权重。'
+  decides: update
+  patterns: [naming-server.metadata-kept]
+peer-alive:
+  shows: transfer
+  once: peer-request
+  repeats:
+    en: 'Members of 1.x report to each other every few seconds. Only a gap would be a problem.'
+    zh: '1.x 成员之间每隔几秒互相上报，只有中断才说明有问题。'
+  decides: peer-request
+  patterns: [naming-server.server-status]
+member-step:
+  shows: change
+  once:
+    en: 'That concerns which members this node knows. It matters only if the nodes end up with different members, or the line reports an error.'
+    zh: '这关系到本节点知道哪些成员。只有各节点的成员不一致，或该行报错时才需关注。'
+  repeats:
+    en: 'The node keeps checking its members. If they change or the check fails, nodes can disagree who is responsible for an instance.'
+    zh: '节点在持续检查成员。若成员变化或检查失败，各节点对实例的责任节点可能看法不一。'
+  decides: owner-conflict
+  patterns:
+    - naming-server.server-list
+    - naming-server.members-changed
+    - naming-raft.v1-peers
+    - naming-raft.v1-servers
+    - naming-server.server-status-failed
+    - naming-server.server-status-odd
+member-request:
+  shows: change
+  once:
+    en: 'Reading changes nothing. A command can change the members or a raft leader, or make clients reconnect.'
+    zh: '读取不改变任何内容；命令则可能改变成员或 Raft Leader，或让客户端重连。'
+  repeats:
+    en: 'Regular reads are harmless. Repeated commands keep the members, leaders or connections from settling.'
+    zh: '定期读取无害；反复执行命令会使成员、Leader 或连接无法稳定。'
+  decides:
+    en: 'Ask the sender what it ran. The cluster page of the console shows the current members and leaders.'
+    zh: '向发送方确认执行了什么。控制台的集群页面显示当前的成员和 Leader。'
+  patterns:
+    - access.v1.member-leave
+    - access.v2.members
+    - access.v3.members
+    - access.v1.raft-ops
+    - access.v2.raft-ops
+    - access.v3.raft-ops
+    - access.v2.loader
+    - access.v3.loader
+upgrade-step:
+  shows: change
+  once:
+    en: 'That is a normal step of a node that has both the old and the new storage, even if it was never upgraded.'
+    zh: '这是同时带有新旧两套存储的节点的正常步骤，即使从未升级过也会出现。'
+  repeats:
+    en: 'The node still maintains its old storage next to the new one. That is harmless, but costs some work.'
+    zh: '节点仍在新存储之外维护旧存储。这没有危害，但有一些开销。'
+  decides:
+    en: 'On 2.0 and 2.1, GET /nacos/v1/ns/upgrade/ops/metrics shows the state of the upgrade.'
+    zh: '在 2.0 和 2.1 上，GET /nacos/v1/ns/upgrade/ops/metrics 显示升级状态。'
+  patterns:
+    - naming-server.upgrade-progress
+    - naming-server.upgrade-detail
+    - naming-server.double-write
+    - naming-server.services-destroyed
+    - naming-raft.v1-closing
+upgrade-failed:
+  shows: failure
+  once:
+    en: 'The 1.x and the 2.x data of this node may differ, or its upgrade may be incomplete.'
+    zh: '本节点的 1.x 与 2.x 数据可能不一致，或升级未完成。'
+  repeats:
+    en: 'Instances may be missing or outdated when the node switches between its 1.x and 2.x data.'
+    zh: '节点在 1.x 与 2.x 数据之间切换时，实例可能缺失或过时。'
+  decides: upgrade-step
+  patterns: [naming-server.upgrade-failed, naming-server.double-write-failed, naming-event.upgrade-state-failed]
+raft-election:
+  shows: change
+  once:
+    en: 'An election is normal at a start, or after the leader has stopped.'
+    zh: '启动时或 Leader 停止后进行选举属正常。'
+  repeats:
+    en: 'The old raft of 1.x keeps voting, so it has no stable leader. That is normal until most members are up.'
+    zh: '1.x 的旧 Raft 持续投票，没有稳定的 Leader。过半成员启动之前属正常。'
+  decides: raft-no-leader
+  patterns: [naming-raft.v1-election]
+raft-data:
+  shows: transfer
+  once:
+    en: 'That concerns stored data, such as persistent instances and the settings of services. Ephemeral instances are not kept there.'
+    zh: '这涉及持久化的数据，如持久实例和服务设置；临时实例不保存在这里。'
+  repeats:
+    en: 'Stored data keeps changing, or this node is catching up with the leader.'
+    zh: '持久化的数据在不断变化，或本节点正在追赶 Leader。'
+  decides:
+    en: 'Search the access log for write requests to /ns/ at that time: they name the sender.'
+    zh: '在访问日志中搜索当时对 /ns/ 的写请求，其中有发送方。'
+  patterns: [naming-raft.snapshot-loaded, naming-raft.v1-notified, naming-raft.v1-applied, naming-raft.v1-caught-up, naming-raft.v1-published]
+raft-failed:
+  shows: failure
+  once:
+    en: 'A change of persistent instances, services or switches may be missing on a node.'
+    zh: '某个节点可能缺少持久实例、服务或开关的一次变更。'
+  repeats:
+    en: 'Persistent instances, services or switches may stay out of date. Registrations of ephemeral instances do not need raft.'
+    zh: '持久实例、服务或开关可能一直得不到更新。临时实例的注册不依赖 Raft。'
+  decides:
+    en: 'Read the stack trace in naming-raft.log. If it names a peer, check that node; otherwise check the disk of this one.'
+    zh: '查看 naming-raft.log 中的堆栈：若提到其他节点则检查该节点，否则检查本节点的磁盘。'
+  patterns:
+    - naming-raft.notify-failed
+    - naming-raft.request-failed
+    - naming-raft.v1-beat-failed
+    - naming-raft.v1-beat-entry-failed
+    - naming-raft.v1-peer-failed
+    - naming-raft.v1-key-failed
+    - naming-raft.switch-failed
+internal-error:
+  shows: failure
+  once:
+    en: 'One request or task inside the node did not finish as intended. During a shutdown, that is harmless.'
+    zh: '节点内部的某个请求或任务未按预期完成。关闭过程中出现则无害。'
+  repeats:
+    en: 'A part of the node keeps failing, so its answers or pushes may be missing or out of date.'
+    zh: '节点的某个部分持续失败，其应答或推送可能缺失或过时。'
+  decides:
+    en: 'Read the stack trace below the line, if it has one, and nacos.log at that time.'
+    zh: '查看该行下方的堆栈（如有）以及当时的 nacos.log。'
+  patterns:
+    - naming-event.checkers-failed
+    - naming-server.filter-error
+    - naming-server.instance-malformed
+    - naming-server.subscribers-failed
+    - naming-server.push-init-failed
+    - naming-event.publisher-stopped
+cleanup-failed:
+  shows: failure
+  once:
+    en: 'What had expired stays until the next clean-up.'
+    zh: '已过期的内容会保留到下一次清理。'
+  repeats:
+    en: 'Expired clients, services or metadata are not removed, and pile up.'
+    zh: '过期的客户端、服务或元数据得不到清理，不断堆积。'
+  decides: internal-error
+  patterns: [naming-server.cleaner-failed, naming-push.zombie-failed]
+monitoring-failed:
+  shows: failure
+  once:
+    en: 'That concerns only counters or tidying up. No list changed because of it.'
+    zh: '这只涉及计数或收尾工作，没有列表因此改变。'
+  repeats:
+    en: 'Counters may be missing or resources may stay open, but lists are not affected directly.'
+    zh: '计数可能缺失或资源未释放，但列表不受直接影响。'
+  decides: internal-error
+  patterns:
+    - naming-server.performance-failed
+    - naming-performance.metrics-failed
+    - naming-server.build-key-failed
+    - naming-server.check-cleanup-failed
+selector-step:
+  shows: change
+  once:
+    en: 'A selector filters the instances that a consumer gets. If it cannot be applied, consumers may get all instances.'
+    zh: '选择器用于过滤消费者得到的实例。无法应用时，消费者可能得到全部实例。'
+  repeats:
+    en: 'A selector keeps failing, so consumers may get instances that it should have filtered out.'
+    zh: '选择器持续失败，消费者可能得到本应被过滤掉的实例。'
+  decides: settings-changed
+  patterns: [naming-server.selector]
+service-empty:
+  shows: change
+  once:
+    en: 'A service without instances is removed after a while. Its consumers have nothing to call.'
+    zh: '没有实例的服务过一段时间会被移除，其消费者没有可调用的实例。'
+  repeats:
+    en: 'Services stay empty, or their clean-up keeps failing. Their consumers have nothing to call.'
+    zh: '服务一直为空，或清理持续失败，其消费者没有可调用的实例。'
+  decides: service-cleaned
+  patterns: [naming-server.empty-service]
+start-step:
+  shows: routine
+  once:
+    en: 'The node was starting. The line does not show whether the start succeeded.'
+    zh: '节点当时正在启动。该行看不出启动是否成功。'
+  repeats: node-starting
+  decides: node-starting
+  patterns:
+    - naming-distro.notifier-started
+    - naming-server.starting
+    - naming-server.client-factory
+    - naming-raft.v1-starting
+    - naming-raft.v1-store
+bookkeeping:
+  shows: routine
+  once:
+    en: 'The node was running. The line shows no change of a list.'
+    zh: '节点当时在运行。该行没有显示列表变化。'
+  repeats:
+    en: 'The node writes such lines regularly, so their number is no sign of a fault.'
+    zh: '节点会定期写此类日志，数量多不表示故障。'
+  decides:
+    en: 'For changes of instances, search naming-server.log for the service or the IP.'
+    zh: '要查看实例的变化，请在 naming-server.log 中搜索服务名或 IP。'
+  patterns:
+    - naming-rt.timing
+    - naming-rt.timing-v1
+    - naming-event.check-scheduled
+    - naming-event.event-passed
+    - naming-server.pool-monitor
+    - naming-server.check-skipped
+    - naming-server.not-modified
+    - naming-server.fuzzy-watch-detail
+    - naming-server.health-check-switch
+    - naming-server.service-json
+    - naming-raft.v1-beat
+    - naming-performance.counters
+    - naming-push.clients
+config-pushed:
+  shows: transfer
+  once:
+    en: 'That concerns a configuration, not instances. A client that was gone gets the new content when it connects again.'
+    zh: '这涉及配置，与实例无关。已离开的客户端重新连接后会得到新内容。'
+  repeats:
+    en: 'Configurations keep being published, and connected clients fetch each change.'
+    zh: '配置被反复发布，已连接的客户端每次都会拉取。'
+  decides:
+    en: 'The history of the configuration in the console shows who changed it, and when.'
+    zh: '控制台中该配置的历史版本显示修改者和修改时间。'
+  patterns: [remote-push.config, remote-push.client-gone]
+config-written:
+  shows: change
+  once:
+    en: 'Clients that listen to the configuration are notified. No instance list changes.'
+    zh: '监听该配置的客户端会收到通知。实例列表不会改变。'
+  repeats:
+    en: 'Somebody keeps writing configurations, and listening clients reload each change.'
+    zh: '有人在反复写入配置，监听的客户端每次变更都会重新加载。'
+  decides: config-pushed
+  patterns: [access.v1.config-publish, access.v1.config-delete]
+request-unreadable:
+  shows: failure
+  once:
+    en: 'Nacos did not execute it. The sender may use the wrong protocol or port, or characters that a URL must not contain.'
+    zh: 'Nacos 没有执行它。发送方可能用错了协议或端口，或 URL 中含有非法字符。'
+  repeats:
+    en: 'A client, probe or proxy keeps sending requests that the HTTP port cannot read. If it is a client, it cannot use Nacos.'
+    zh: '有客户端、探针或代理持续发送 HTTP 端口无法解析的请求。若是客户端，它将无法使用 Nacos。'
+  decides:
+    en: 'Check the settings of the sender: by default, 8848 is plain HTTP and 9848 is gRPC.'
+    zh: '检查发送方的设置：默认 8848 是明文 HTTP，9848 是 gRPC。'
+  patterns: [access.no-request, access.no-target]
+other-request:
+  shows: routine
+  once:
+    en: 'The node was running and answered. The line shows no change of an instance.'
+    zh: '节点当时在运行并作出了应答。该行没有显示实例变化。'
+  repeats:
+    en: 'Regular requests from probes, consoles and clients are normal.'
+    zh: '来自探针、控制台和客户端的定期请求属正常。'
+  decides: bookkeeping
+  patterns: ['access.*']
