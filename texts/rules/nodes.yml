@@ -127,7 +127,7 @@ cluster-risk:
       title: {en: 'Nacos {detail} has {count|a known bug|known bugs} that can make lists wrong: {key}', zh: 'Nacos {detail} 有会使列表出错的已知缺陷：{key}'}
       text: {en: 'It affects {affected}. The manual has the details under "How Nacos behaves".', zh: '涉及 {affected}。详见手册“Nacos 的行为”。'}
       advice:
-        - {en: 'Upgrade to {fixed} or later.', zh: '请升级到 {fixed} 或更高版本。'}
+        - {en: 'Upgrade to {fixed} or a later patch.', zh: '请升级到 {fixed} 或其后的补丁版本。'}
   false-positives:
     - en: 'The size is that of the answers to nacoscope, which is near that of the copy but not the same. A raised limit is not visible in the answers.'
       zh: '该大小取自节点对 nacoscope 的应答，与副本大小接近但不相同。应答中也看不出上限是否已调大。'

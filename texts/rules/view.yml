@@ -114,8 +114,8 @@ half-open-connection:
         en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.'
         zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间这些客户端的实例在该节点上缺失。'
       advice:
-        - en: '{if <{fixed:10056}}Upgrade to {fixed:10056} or later.{/} {on >={fixed:10056}}Check the link from {from} to {to} (port 9849).{/}'
-          zh: '{if <{fixed:10056}}请升级到 {fixed:10056} 或更高版本。{/}{on >={fixed:10056}}检查 {from} 到 {to} 的链路（9849 端口）。{/}'
+        - en: '{if <{fixed:10056}}Upgrade to 2.5.5.{/} {on >={fixed:10056}}Check the link from {from} to {to} (port 9849).{/}'
+          zh: '{if <{fixed:10056}}请升级到 2.5.5。{/}{on >={fixed:10056}}检查 {from} 到 {to} 的链路（9849 端口）。{/}'
   false-positives:
     - en: '{first:10056} to {last:10056} drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in {fixed:10056}).'
       zh: '{first:10056} 至 {last:10056} 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，{fixed:10056} 修复）。'
@@ -327,7 +327,7 @@ wrong-listing:
         en: 'Its provider stayed connected to another node. A node drops its copy of a connection when no verification has succeeded for 3 min. Consumers of {affected} could not call it for up to {lastedMs}.'
         zh: '该服务提供者一直连接在另一个节点上。如果 3 分钟内没有一次校验成功，节点就会丢弃该连接的副本。连接到 {affected} 的消费者无法调用该实例，最长持续 {lastedMs}。'
       advice:
-        - en: '{if <{fixed:10056}}Upgrade to {fixed:10056} or later (#10056).{/} {on >={fixed:10056}}Check the link from the other nodes to {affected} (port 9849).{/}'
-          zh: '{if <{fixed:10056}}请升级到 {fixed:10056} 或更高版本（#10056）。{/}{on >={fixed:10056}}检查其他节点到 {affected} 的链路（9849 端口）。{/}'
+        - en: '{if <{fixed:10056}}Upgrade to 2.5.5 (#10056).{/} {on >={fixed:10056}}Check the link from the other nodes to {affected} (port 9849).{/}'
+          zh: '{if <{fixed:10056}}请升级到 2.5.5（#10056）。{/}{on >={fixed:10056}}检查其他节点到 {affected} 的链路（9849 端口）。{/}'
   false-positives:
     - {en: 'naming-server.log drops lines in bursts, and a pod that restarts at its address during a fault looks like one that reconnects.', zh: 'naming-server.log 在突发写入时会丢行；故障期间在原地址重启的 Pod 看起来与重连无异。'}

@@ -14,9 +14,6 @@ package struct NacosBug: Sendable, Equatable {
   package let workaround: Bilingual
   package let remains: Bilingual?
 
-  /// The first version that is known only as a development branch, so that nobody can be advised to install it.
-  private static let unreleased = ServerVersion(3, 3)
-
   package init(
     issue: Int, first: String?, last: String, fixes: [String], shownBy: [String],
     mechanism: Bilingual, workaround: Bilingual, remains: Bilingual?
@@ -39,9 +36,13 @@ package struct NacosBug: Sendable, Equatable {
 
   private var fixedVersions: [ServerVersion] { fixes.compactMap { ServerVersion($0) } }
 
-  /// The release from which every later one has the fix; nil if there is none to install yet.
-  package var releasedFix: ServerVersion? {
-    fixedVersions.max().flatMap { $0 < Self.unreleased ? $0 : nil }
+  /// The release to install in order to end this bug; nil if no later one has the fix.
+  ///
+  /// It is on the branch of `version` if that has a fix. It is the last fix of any bug on its branch, because the first
+  /// release with this fix can have other bugs: 2.3.0 ends #10975, but brings #11701 to a user of 2.0.3.
+  package func upgrade(from version: ServerVersion) -> ServerVersion? {
+    guard let branch = fixedVersions.filter({ $0 > version }).min()?.major else { return nil }
+    return Self.all.flatMap(\.fixedVersions).filter { $0.major == branch }.max()
   }
 
   package func affects(_ version: ServerVersion) -> Bool {
@@ -67,13 +68,13 @@ package struct NacosBug: Sendable, Equatable {
     variant.isEmpty ? rule : "\(rule)/\(variant)"
   }
 
-  /// The bugs of a release that an upgrade can end, and the first release that fixes all of them; nil if it has none.
+  /// The bugs of a release that an upgrade can end, and the release to install; nil if it has none.
+  ///
+  /// That release is on the nearest branch with a fix, so it can keep a bug that only a later branch fixes.
   package static func upgrade(from version: ServerVersion) -> (
     bugs: [NacosBug], release: ServerVersion
   )? {
-    let bugs = all.filter {
-      $0.affects(version) && $0.releasedFix != nil
-    }
-    return bugs.compactMap(\.releasedFix).max().map { (bugs, $0) }
+    let bugs = all.filter { $0.affects(version) && $0.upgrade(from: version) != nil }
+    return bugs.compactMap { $0.upgrade(from: version) }.min().map { (bugs, $0) }
   }
 }

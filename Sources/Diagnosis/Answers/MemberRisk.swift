@@ -8,7 +8,7 @@ package struct MemberRisk: Sendable, Equatable {
   package let members: [String]
   /// The size, status or version that the title names.
   package var detail = ""
-  /// The bugs of the version, and the first release without them.
+  /// The bugs of the version, and the release to install.
   package var bugs: [NacosBug] = []
   package var fixedRelease: ServerVersion?
 

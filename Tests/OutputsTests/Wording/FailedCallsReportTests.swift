@@ -83,7 +83,7 @@ struct FailedCallsReportTests {
   @Test(
     "an upgrade is the first step only if a provider is silent for all consumers",
     arguments: [
-      (true, .connectTimeout, "upgrade to 2.3"), (true, .refused, "process and host"),
+      (true, .connectTimeout, "upgrade to 2.5.5"), (true, .refused, "process and host"),
       (false, .connectTimeout, "firewalls"), (nil, .connectTimeout, "nc -vz 10.4.0.7 9000"),
     ] as [(Bool?, CallFailure, String)])
   func stillRegistered(othersFailed: Bool?, failure: CallFailure, expected: String) {

@@ -717,8 +717,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'a node cannot copy Dubbo 3 services from another node', zh: '节点无法同步 Dubbo 3 服务的数据'}
-      cause: {en: 'The service was registered first as a single instance and then as a batch. The other nodes cannot copy that, so they lack instances for some minutes.', zh: '该服务先单个注册、后批量注册，同步时出错，其他节点会有几分钟缺少实例。'}
-      remedy: {en: 'Restart the application that is missing.', zh: '重启缺失的应用。'}
+      cause: {en: 'The service was registered first as a single instance and then as a batch. The other nodes cannot copy that, so they lack instances.', zh: '该服务先单个注册、后批量注册，同步时出错，其他节点因此缺少实例。'}
+      remedy: {en: '{if <2.3.1}Upgrade Nacos to 2.5.5: this can recur at every start of the application.{/} {if >=2.3 <2.3.1}On 2.3.0 the copy repairs itself after three minutes.{/} {on >=2.3.1}Check that all nodes run the same release.{/}', zh: '{if <2.3.1}请将 Nacos 升级到 2.5.5：应用每次启动都可能再次出现。{/}{if >=2.3 <2.3.1}在 2.3.0 上，副本 3 分钟后会自行修复。{/}{on >=2.3.1}请确认所有节点的版本一致。{/}'}
       see: https://github.com/alibaba/nacos/issues/11701
     source: {class: 'DistroClientDataProcessor', versions: '2.1.0–2.3.0'}
     samples:

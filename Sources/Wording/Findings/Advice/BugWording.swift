@@ -7,6 +7,18 @@ extension NacosBug {
   var caveats: [Message] { remains.map { [$0.message] } ?? [] }
 }
 
+extension MemberRisk {
+  /// A sentence for each bug that the advised release still has.
+  var remainingBugs: [Message] {
+    guard let fixedRelease else { return [] }
+    return bugs.filter { $0.affects(fixedRelease) }.compactMap { bug in
+      bug.upgrade(from: fixedRelease).map {
+        WordingBug.fixedOnlyIn(issue: bug.number, release: $0.text).message
+      }
+    }
+  }
+}
+
 extension [Message] {
   /// The advice with more sentences at the end of its first part, which summaries expect to begin with a step.
   func continued(by sentences: [Message]) -> Self {
@@ -44,7 +56,7 @@ extension KnownBug {
 
   /// The advice to upgrade; nil if the release is unknown or none has the fix.
   var prevention: Message? {
-    guard version != nil, let release = bug.releasedFix else { return nil }
+    guard let release = version.flatMap(bug.upgrade) else { return nil }
     return WordingBug.upgrade(release: release.text, step: bug.workaround).message
   }
 }

@@ -19,7 +19,7 @@ from .server import PORT, Network
 
 VERSION = "3.0.3"
 ARCHIVE = replay.RECORDINGS / f"{VERSION}-answers.tar.xz"
-VERSION_NOTICE = f"Nacos {VERSION} has a known bug"
+VERSION_NOTICE = f"Nacos {VERSION} has known bugs"
 SIZE = 5
 CALM = "calm"
 SERVICE_PATH = f"{derived.V3}/ns/service"

@@ -19,7 +19,7 @@ WITH_CONNECTIONS = "2.2.1-host-dies.jsonl.xz"
 DEADLINE_SECONDS = 120
 THREADS = 4
 FAULTS = {
-    "1.4.0/dead-node/node_dies": ["13 services cannot register", r"#4510, fixed in 1\.4\.1"],
+    "1.4.0/dead-node/node_dies": ["13 services cannot register", r"#4364, fixed in 1\.4\.1"],
     "2.0.3/dead-node/node_dies": ["arrive late", r"#8099, fixed in 2\.1\.1", r"cluster\.conf"],
     "2.0.3/repairs/node_loses_data": [r"is in 1\.x mode", "doubleWriteEnabled"],
     WITH_CONNECTIONS: ["keeps listing the instances of 8 probably dead clients", r"#10773, fixed in 2\.3\.0"],
@@ -91,8 +91,8 @@ def _refused(context: Context) -> None:
     with _serve(context, WITH_CONNECTIONS, refused=derived.CONNECTIONS) as cluster:
         run = _run(context, cluster, "status")
     require(run.status == 0, f"status {run.status}", run.output)
-    warning = r"#10975.*#11701.*#10056.*#10773.*Upgrade to 2\.3\.1.*quick reconnect"
-    _require(run.output, ["connections of .* could not be read", warning], ["#11890", "#15857"])
+    warning = r"#10975.*#11890.*#11701.*#10056.*#10773.*#15857.*Upgrade to 2\.5\.5.*#11890 is fixed only from 3\.3\.0"
+    _require(run.output, ["connections of .* could not be read", warning], ["#8099", r"Upgrade to 2\.3"])
 
 
 def _behind_bridge(connections: Json) -> Json:
