@@ -135,7 +135,9 @@ struct APIFollowTests {
           }
         }
         try awaitReads(5, cluster, tool)
-        #expect(try tool.lines().isEmpty && tool.status == nil)
+        // The release has known bugs, which is a notice of its own.
+        let lines = try tool.lines().filter { !$0.contains("cluster-risk") }
+        #expect(lines.isEmpty && tool.status == nil, "\(lines)")
       }
     }
   }
