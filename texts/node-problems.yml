@@ -408,6 +408,28 @@ singleAddressChanged:
   advice:
     - en: 'Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
       zh: '请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
+singleHostChanged:
+  title: addressChanged
+  ongoing: addressChanged
+  text:
+    en: 'Its raft groups still consist of {movedFrom}, but it is {movedTo} now, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
+    zh: '它的各 Raft 组仍由 {movedFrom} 组成，而它现在是 {movedTo}，因此无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+  advice:
+    - en: 'Give it back the old address, {movedFrom} (nacos.server.ip). If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
+      zh: '请恢复它原来的地址 {movedFrom}（nacos.server.ip）。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
+singlePortChanged:
+  title:
+    en: 'The port of {nodes} changed from {movedFrom} to {movedTo}, so raft had no leader'
+    zh: '{nodes} 的端口已从 {movedFrom} 改为 {movedTo}，Raft 因此没有 Leader'
+  ongoing:
+    en: 'The port of {nodes} changed from {movedFrom} to {movedTo}, so raft has no leader'
+    zh: '{nodes} 的端口已从 {movedFrom} 改为 {movedTo}，Raft 因此没有 Leader'
+  text:
+    en: 'Its raft groups still have the old port, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
+    zh: '它的各 Raft 组仍记录着旧端口，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+  advice:
+    - en: 'Start it on port {movedFrom} again. To keep {movedTo}, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
+      zh: '请改回 {movedFrom} 端口并重启。若要保留 {movedTo}，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
 persistentAddressChanged:
   title: addressChanged
   ongoing: addressChanged
@@ -881,6 +903,13 @@ downOrShutDown:
     zh: '{nodes} 停止，{time} 后重新启动完成。其 {detail} 可以判定是正常关闭还是崩溃。'
   advice: restartedByAnswers
   many: restarted
+startedFirst:
+  title:
+    en: '{nodes} was started before {peers}'
+    zh: '{nodes} 早于 {peers} 启动'
+  text:
+    en: 'Its member reports failed for {time} after its start, and then no more. That is normal when nodes are started one after another.'
+    zh: '它启动后的 {time} 内成员上报失败，之后不再失败。节点依次启动时这是正常现象。'
 startedLater:
   title:
     en: '{nodes} was started after its peers'

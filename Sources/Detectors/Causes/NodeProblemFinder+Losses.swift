@@ -280,6 +280,7 @@ extension NodeProblemFinder {
   /// One side's logs do not show whose fault it is, unless raft kept working, which proves that the peers ran.
   private mutating func addUnreachable(_ node: NodeID, _ losses: [Finding]) {
     let (first, peers) = (losses[0], Set(losses.map(\.detail)))
+    if addLaterPeers(of: node, losses) { return }
     guard peers.count > 1,
       !found.contains(where: {
         $0.nodes.contains(node) && $0.signs[.isOfPair] != true && $0.definition.place == .network

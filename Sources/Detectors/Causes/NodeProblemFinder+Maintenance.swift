@@ -71,6 +71,21 @@ extension NodeProblemFinder {
     }
   }
 
+  /// Adds a problem, and returns true, if a node missed peers without logs only from its first start until they came.
+  mutating func addLaterPeers(of node: NodeID, _ losses: [Finding]) -> Bool {
+    let state = cluster.state(of: node)
+    var one = NodeProblem(of: [node], .likely, over: losses)
+    guard state.firstStart != nil, let up = state.started.first, one.isOver,
+      cluster.servers.count == 1 || cluster.unreadMemberCount(at: one.began) > 0,
+      one.ended - one.began <= Self.rolloutPauseMs,
+      losses.allSatisfy({ $0.began <= up.at + cluster.tolerance(at: $0.began).firstFailure })
+    else { return false }
+    (one.kind, one.cause) = (.unreachable, NodeProblem.Kind.unreachable.usualCause)
+    (one.peers, one.isFirstStart) = (Set(losses.map(\.detail)).sorted(), true)
+    append(one)
+    return true
+  }
+
   /// True for an orderly stop that takes no longer than it should, has no failed start, and leaves a majority.
   ///
   /// A member that has left no longer counts for the majority.

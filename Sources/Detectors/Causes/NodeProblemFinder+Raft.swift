@@ -16,6 +16,7 @@ extension NodeProblemFinder {
       ]
       var one = concluded(NodeProblem(own), from: signs)
       one.groups = finding.raftGroups
+      if isMoved, !finding.detail.contains(",") { one.move = (finding.detail, finding.key) }
       guard isMoved,
         let index = found.lastIndex(where: { $0.kind == one.kind && $0.overlaps(finding) })
       else {
@@ -238,7 +239,7 @@ extension NodeProblemFinder {
     found.borrowed.contains {
       // The closed Raft port of one node says nothing about that of another.
       $0.signs[.isMissed] != false && !$0.isMild && $0.blockage.explains([.raft], at: finding.began)
-        && $0.mayEnd(finding, [.raft])
+        && $0.mayEnd(finding, [.raft]) && !($0.isFirstStart && finding.healed == false)
         && ($0.involves(anyOf: [node]) || $0.stopsGroup(finding, among: found))
     }
   }

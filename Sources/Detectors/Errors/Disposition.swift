@@ -102,7 +102,9 @@ extension DispositionRule {
     .coverage: [
       Self("failed-calls", .explained, omits: true) { $0.isCoveredByFailedCalls },
       Self("node-problem", .explained, omits: true) { $0.isCausedByNodeProblem },
-      Self("peer-not-running", .harmless, omits: true) { $0.isAboutPeerThatDidNotRun },
+      Self("peer-not-running", .harmless, omits: true) {
+        $0.isAboutPeerThatDidNotRun || $0.isAboutAwaitedMember
+      },
       Self("other-finding", .explained, omits: true) {
         $0.isCoveredByOtherFinding || $0.isAboutReportedSleep
       },

@@ -55,6 +55,25 @@ extension ErrorFacts {
     }
   }
 
+  /// True for the failed raft connections with which a node starts, if no log shows that its peers ran by then.
+  var isAboutAwaitedMember: Bool {
+    let cluster = context.clusterState
+    guard let start = state.raftStart, error.opener?.log == .alipayJraft, !logged.isLasting,
+      logged.suppressionConditions.contains(.disturbed) || logged.event == .raftRpcFailed,
+      cluster.standalone(state.node) == nil
+    else { return false }
+    // A leader sends to the third member only after the second has come; `RaftRules` reports a later failure.
+    let isOfLeader = logged.event == .raftRpcFailed && error.began >= start
+    let peers =
+      cluster.node(of: logged.peer).map { [$0] }
+      ?? cluster.servers.filter { $0 != state.node && cluster.nodeNames.addresses(of: $0).isEmpty }
+    let starts = peers.compactMap { cluster.state(of: $0).firstStart }
+    if isOfLeader, starts.contains(where: { error.ended <= $0.upperBound }) { return true }
+    return cluster.servers.count == 1 && !cluster.coverage.has(.nacosCluster, on: state.node)
+      && (isOfLeader || abs(error.began - start) <= Tolerance.elections)
+      && error.ended - start <= MemberWait.patienceMs
+  }
+
   /// The value for `LoggedError.hurtsStorage`.
   var hurtsStorage: Bool {
     guard !logged.isFromApplication, logged.resource == .disk || logged.resource == .database

@@ -38,8 +38,10 @@ struct RaftRules: Detector {
   }
   /// Episodes of unanswered raft requests, each flagged if the peer was also unreachable on other ports.
   private var silent = EpisodeTracker<LeaderAndPeer, Bool>("silent-raft-peers")
+  private var wait = MemberWait()
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    wait.observe(event, clusterState)
     switch event.kind {
     case .raftPreVote: preVote(event, clusterState)
     case .raftPreVoteIgnored:
@@ -70,7 +72,7 @@ struct RaftRules: Detector {
   private mutating func preVote(_ event: Event, _ clusterState: ClusterState) {
     // A standalone node has no leader to follow: its errors say why it does not elect itself.
     guard !clusterState.isStartingOrStopping(event.node, at: event.at),
-      clusterState.standalone(event.node) == nil
+      clusterState.standalone(event.node) == nil, !wait.awaitsMajority(event, clusterState)
     else { return }
     if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
     if ports[event.node] == nil {
@@ -98,9 +100,9 @@ struct RaftRules: Detector {
   // MARK: peers that do not answer
 
   private mutating func fail(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.peer.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
-      return
-    }
+    guard !event.peer.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at),
+      !wait.awaitsPeer(event, clusterState)
+    else { return }
     let line = LeaderAndPeer(node: event.node, peer: clusterState.names.text(event.peer))
     // The peer's own raft log is better evidence.
     if let node = clusterState.node(of: line.peer),
@@ -111,7 +113,7 @@ struct RaftRules: Detector {
     silent.extend(line, Citation(event), or: false)
   }
 
-  private static func host(_ address: String) -> Substring {
+  static func host(_ address: String) -> Substring {
     address.lastIndex(of: ":").map { address[..<$0] } ?? address[...]
   }
 

@@ -46,7 +46,7 @@ package final class Wording {
     facts = diagnosis.facts
     clock = NodeTimeFormatter(allFacts)
     words = Localizer(
-      Redactor(options), shortNames: allFacts.registry?.shortNames ?? [:],
+      Redactor(options), shortNames: allFacts.namesInSentences,
       variants: allFacts.templateVariants)
   }
 

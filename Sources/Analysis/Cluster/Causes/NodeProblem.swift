@@ -124,7 +124,7 @@ package struct NodeProblem: Sendable {
   package var candidates: [NodeCause] = []
   /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
   package var lacksEarlierLogs = false
-  /// True if a node that was down had not been started yet, while its peers had.
+  /// True if a node that was down had not been started yet, while its peers had; likewise for unreachable `peers`.
   package var isFirstStart = false
   /// True if other nodes fell silent or ran late at the same time.
   package var isShared = false
@@ -138,6 +138,8 @@ package struct NodeProblem: Sendable {
   package var pod: PodOutage?
   /// The raft groups that the nodes are not in.
   package var groups: [String] = []
+  /// The address that the raft groups of a single server still have, and its present one, both with the main port.
+  package var move: (from: String, to: String)?
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
   package var longest: Int64 = 0
   /// The longest time for which the node stood still, in ms; 0 if unknown.

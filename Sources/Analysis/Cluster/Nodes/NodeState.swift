@@ -58,6 +58,8 @@ package final class NodeState {
   private var lingers = false
   /// The time at which the node's latest process started, according to its logs.
   package private(set) var processStart = Instant.distantPast
+  /// The time at which the node last began a raft group; without that line, of its first pre-vote in term 0.
+  package private(set) var raftStart: Instant?
   /// Time of the first line of the latest process.
   private var firstOfProcess = Instant.distantFuture
   /// The time at which the node last logged its version, which each process does once.
@@ -310,6 +312,8 @@ package final class NodeState {
       {
         (self.lastStop, resumedAfterStop, lingers) = (nil, nil, false)
       }
+    case .raftInitialized: raftStart = event.at
+    case .raftPreVote where raftStart == nil && event.a == 0: raftStart = event.at
     case .partStarted: partStarts.append(event.at)
     case .nodeStarting: starting = Citation(event)
     case .stillStarting: lastStillStarting = event.at

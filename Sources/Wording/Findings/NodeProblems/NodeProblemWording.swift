@@ -18,6 +18,15 @@ struct NodeProblemWording {
     return problem.peers.isEmpty ? WordingNote.otherNodes : peers
   }
 
+  /// The old and the new address of a single server; only the ports if it has kept its host.
+  private var move: (from: String, to: String, isOfPort: Bool) {
+    guard let (from, to) = problem.move else { return ("–", "–", false) }
+    let (old, new) = (from.split(separator: ":"), to.split(separator: ":"))
+    guard old.dropLast() == new.dropLast(), let oldPort = old.last, let newPort = new.last
+    else { return (from, to, false) }
+    return (String(oldPort), String(newPort), true)
+  }
+
   var texts: ProblemTexts {
     var texts = ownTexts.worded(isStandalone: details.isStandalone)
     if details.resetPeers?.api.isV3 == true {
@@ -66,7 +75,8 @@ struct NodeProblemWording {
     templates.texts(
       count: problem.count, detail: problem.decidingLog.map { InputText($0) } ?? details.detail,
       groups: NameList(problem.groups.map { InputText($0) }),
-      longest: RoundedDuration(problem.longest), nodes: nodes, observed: observed,
+      longest: RoundedDuration(problem.longest), movedFrom: InputText(move.from),
+      movedTo: InputText(move.to), nodes: nodes, observed: observed,
       others: otherNames, peer: details.peer ?? "–", peers: peers, port: problem.port,
       raftPort: details.raftPort, reporter: details.reporter ?? "–",
       stall: RoundedDuration(problem.longestStallMs), time: RoundedDuration(details.durationMs))
@@ -138,11 +148,13 @@ struct NodeProblemWording {
     case .outsideRaft: problem.sparesOfflines ? .outsidePersistentRaft : .outsideRaft
     case .addressChanged where problem.isOver: .addressHadChanged
     case .addressChanged where problem.sparesOfflines: .persistentAddressChanged
+    case .addressChanged where details.isSingleServer && problem.move != nil:
+      move.isOfPort ? .singlePortChanged : .singleHostChanged
     case .addressChanged: details.isSingleServer ? .singleAddressChanged : .addressChanged
     case .leaderless where !isFromAnswers: .neverLed
     case .leaderless where problem.sparesOfflines: .persistentLeaderless
     case .leaderless: details.isSingleServer ? .singleLeaderless : .leaderless
-    case .unreachable: .unreachable
+    case .unreachable: problem.isFirstStart ? .startedFirst : .unreachable
     case .logHole: .logHole
     case .missingCopy: .missingCopy
     case .silent: .silent
