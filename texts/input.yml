@@ -39,6 +39,10 @@ InputErrorWords:
     en: 'files with an unsupported compression method, such as Deflate64, were skipped ({count}); unpack it first and give the directory'
     zh: '已跳过 {count} 个压缩方式不受支持（如 Deflate64）的文件；请先解包，再指定其目录'
   otherArchive: {en: 'a {format} archive is not supported; unpack it and give the directory', zh: '不支持 {format} 归档；请先解包，再指定其目录'}
+  # Info-ZIP 3.0 damages or drops files when it joins three or more parts, with `-s 0` as with `-FF`.
+  splitZip:
+    en: "a split zip is not supported; put all its parts (.z01, .z02 and so on) beside the .zip, join and unpack them with '7z x NAME.zip -ologs', and give that directory"
+    zh: '不支持分卷 zip；请把所有分卷（.z01、.z02 等）与 .zip 放在同一目录，用 7z x NAME.zip -ologs 合并解包，再指定该目录'
   otherCompression: {en: '{format} is not supported; unpack it or pack it with gzip', zh: '不支持 {format} 格式；请先解压，或改用 gzip 压缩'}
   notFollowed:
     en: 'saved as {name}, which cannot be followed; use ''nacoscope analyze'' for it'

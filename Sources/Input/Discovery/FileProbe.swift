@@ -86,6 +86,9 @@ struct FileProbe: Hashable, Sendable {
     {
       looksAltered = true
     }
+    if [.binary, .text, .packed(.zip)].contains(content), SplitZip.isLastPart(descriptor) {
+      content = .packed(.splitZip)
+    }
     if isEncoded, bytes.isEmpty, outcome != .end { content = .undecided }
     if isEncoded, reading.label == nil {
       // The still wrapped bytes may reveal another format.

@@ -133,6 +133,7 @@ package struct InputError: Error, Hashable, Sendable {
     case .tooManyMembers(let most): InputErrorWords.tooManyMembers(most: most)
     case .tooDeep(let most): InputErrorWords.tooDeep(most: most)
     case .archiveExpandsTooFar: InputErrorWords.archiveExpandsTooFar
+    case .otherCompression(.splitZip): InputErrorWords.splitZip
     case .otherCompression(let format) where format.isSupported:
       InputErrorWords.notFollowed(name: format.rawValue)
     case .otherCompression(let format):

@@ -2,6 +2,27 @@
 struct ArchiveIndex {
   private var files: [Path] = []
   private var directories: Set<Path> = []
+  /// The hard links to each file.
+  private var links: [Member: [Path]] = [:]
+  /// The number of the first archive that has each file.
+  private var archiveNumbers: [Path: Int] = [:]
+  /// Whether two archives of the stream have a file of the same name, as those of different nodes often do.
+  private(set) var repeatsNames = false
+  /// Whether each archive of the stream is a directory of its own: `archive1`, `archive2` and so on.
+  private let separatesArchives: Bool
+
+  /// A name as it is written in one of the archives of a stream.
+  struct Member: Hashable {
+    let name: String
+    let archiveNumber: Int
+
+    init(_ name: String, in archiveNumber: Int) {
+      self.name = String(decoding: name.utf8.prefix(ArchiveIndex.longestName), as: UTF8.self)
+      self.archiveNumber = archiveNumber
+    }
+  }
+
+  init(separatesArchives: Bool) { self.separatesArchives = separatesArchives }
 
   /// The maximum length of a member name in bytes; longer names are truncated.
   private static let longestName = 1_024
@@ -23,16 +44,43 @@ struct ArchiveIndex {
       || name.components.contains(where: DirectoryWalk.isPassedOver)
   }
 
-  /// Records a file, and returns its sanitised name.
-  mutating func addFile(_ written: String) -> Path? {
-    guard let name = Self.sanitizedName(written).map({ Path($0) }) else { return nil }
+  mutating func addFile(_ member: Member) {
+    guard let name = path(of: member) else { return }
     files.append(name)
-    addDirectory(name.parent.text)
-    return name
+    insert(directory: name.parent)
+    let first = archiveNumbers[name] ?? member.archiveNumber
+    archiveNumbers[name] = first
+    if first != member.archiveNumber { repeatsNames = true }
   }
 
-  mutating func addDirectory(_ written: String) {
-    guard var name = Self.sanitizedName(written).map({ Path($0) }) else { return }
+  mutating func addLink(_ member: Member, to target: String) {
+    let target = Member(target, in: member.archiveNumber)
+    // GNU tar writes a file that it is given twice as a link to itself.
+    guard let name = path(of: member), name != path(of: target) else { return }
+    addFile(member)
+    links[target, default: []].append(name)
+  }
+
+  mutating func addDirectory(_ member: Member) {
+    if let name = path(of: member) { insert(directory: name) }
+  }
+
+  /// The sanitised name of a member, or nil for a hidden one.
+  func path(of member: Member) -> Path? {
+    Self.sanitizedName(member.name).map {
+      Path(separatesArchives ? "archive\(member.archiveNumber)/\($0)" : $0)
+    }
+  }
+
+  /// The names that have the content of a member: its own and those of its hard links.
+  func paths(of member: Member) -> [Path] {
+    Set([path(of: member)].compactMap(\.self) + links[member, default: []]).sorted()
+  }
+
+  var linkNames: Set<Path> { Set(links.values.joined()) }
+
+  private mutating func insert(directory: Path) {
+    var name = directory
     while name != Path("."), directories.insert(name).inserted { name = name.parent }
   }
 

@@ -10,7 +10,9 @@ final class ArchiveReader {
     /// A regular file, with its size in bytes if the archive states it, and otherwise 0.
     case file(String, size: Int64)
     case directory(String)
-    /// A link or a device.
+    /// Another name of an earlier file of a tar.
+    case hardLink(String, target: String)
+    /// A symbolic link or a device.
     case other
     case end
     case corrupt
@@ -28,7 +30,13 @@ final class ArchiveReader {
   /// The result of a read that `read` has yet to return.
   private var peeked: [UInt8]??
 
+  /// The number of the archive that has the current member, from 1. A stream can hold several tar archives.
+  private(set) var archiveNumber = 1
+
   static let readSize = 256 * 1024
+  private static let tarBlockBytes: Int64 = 512
+  /// The longest name in bytes that fits into a tar header.
+  private static let tarNameBytes = 100
 
   /// Whether `next` finds members; otherwise `read` returns the decompressed file.
   var isArchive: Bool { format != nil }
@@ -60,7 +68,9 @@ final class ArchiveReader {
     unsafe archive_read_support_filter_zstd(archive)
     unsafe archive_read_support_filter_lz4(archive)
     switch format {
-    case .tar: unsafe archive_read_support_format_tar(archive)
+    case .tar:
+      unsafe archive_read_support_format_tar(archive)
+      unsafe archive_read_set_format_option(archive, "tar", "read_concatenated_archives", "1")
     case .zip: unsafe archive_read_support_format_zip(archive)
     case .sevenZip: unsafe archive_read_support_format_7zip(archive)
     default:
@@ -85,23 +95,49 @@ final class ArchiveReader {
       return unsafe archive_read_has_encrypted_entries(archive) > 0 ? .encrypted : .corrupt
     }
     let isDirectory = unsafe carchive_is_directory(entry) != 0
-    guard unsafe isDirectory || carchive_is_file(entry) != 0 else { return .other }
+    if format == .tar, unsafe followsEndOfArchive(entry) { archiveNumber += 1 }
+    let target = unsafe Self.bytes(archive_entry_hardlink(entry))
+    guard unsafe isDirectory || target != nil || carchive_is_file(entry) != 0 else { return .other }
     guard unsafe archive_entry_is_encrypted(entry) == 0 else { return .encrypted }
     let offset = unsafe archive_filter_bytes(archive, 0)
     let header = format == .zip ? ZipHeader(endingAt: offset, in: descriptor) : nil
-    var name = header?.name ?? []
-    if let text = unsafe archive_entry_pathname(entry) ?? archive_entry_pathname_utf8(entry) {
-      name = unsafe Array(UnsafeRawBufferPointer(start: text, count: strlen(text)))
-    }
+    let converted = unsafe Self.bytes(
+      archive_entry_pathname(entry) ?? archive_entry_pathname_utf8(entry))
+    let name = converted ?? header?.name ?? []
     // Without a UTF-8 locale, libarchive cannot convert every name of 7z.
     guard !name.isEmpty, format != .sevenZip || code == ARCHIVE_OK else {
       return isDirectory ? .other : .unnamed
     }
-    // Windows writes Chinese names in GBK.
-    let text = String(decoding: ChineseText.asUTF8(name[...]), as: UTF8.self)
+    let text = Self.text(ofName: name)
+    if let target { return .hardLink(text, target: Self.text(ofName: target)) }
     guard !isDirectory, name.last != UInt8(ascii: "/") else { return .directory(text) }
     if header?.hasCommonMethod == false, peek() == nil { return .unsupportedMethod }
     return .file(text, size: unsafe archive_entry_size(entry))
+  }
+
+  /// Whether libarchive skipped the two zero blocks that end a tar to reach this entry.
+  ///
+  /// It does not say so. The entry then took at least two blocks more than its header and an extended header need.
+  private func followsEndOfArchive(_ entry: OpaquePointer) -> Bool {
+    let start = unsafe archive_read_header_position(archive)
+    let blocks = unsafe (archive_filter_bytes(archive, 0) - start) / Self.tarBlockBytes
+    guard start > 0, blocks > 1 else { return false }
+    let name = unsafe Self.bytes(archive_entry_pathname(entry))
+    let target = unsafe Self.bytes(archive_entry_hardlink(entry) ?? archive_entry_symlink(entry))
+    let longNames = [name, target].count { ($0?.count ?? 0) > Self.tarNameBytes }
+    let isPax = unsafe archive_format(archive) == ARCHIVE_FORMAT_TAR_PAX_INTERCHANGE
+    let headerBlocks = 1 + 2 * (isPax ? 1 : longNames)
+    return blocks >= headerBlocks + 2
+  }
+
+  private static func bytes(_ text: UnsafePointer<CChar>?) -> [UInt8]? {
+    guard let text = unsafe text else { return nil }
+    return unsafe Array(UnsafeRawBufferPointer(start: text, count: strlen(text)))
+  }
+
+  /// Decodes a name; Windows writes Chinese names in GBK.
+  private static func text(ofName name: [UInt8]) -> String {
+    String(decoding: ChineseText.asUTF8(name[...]), as: UTF8.self)
   }
 
   var isMemberEmpty: Bool { peek()?.isEmpty == true }

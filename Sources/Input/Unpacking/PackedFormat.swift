@@ -4,6 +4,8 @@
 package enum PackedFormat: String, Sendable {
   case tar, zip, rar
   case sevenZip = "7z"
+  /// Any part of a zip that was split into `logs.z01`, `logs.z02`, … and `logs.zip`.
+  case splitZip = "split zip"
   case gzip, zstd, xz, bzip2, lz4, lzip, lzop, compress
 
   /// Sources: RFC 8878 (zstd), the formats' own documentation, file(1)'s magic(5).
@@ -13,6 +15,7 @@ package enum PackedFormat: String, Sendable {
     ([0x04, 0x22, 0x4D, 0x18], .lz4), ([0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C], .sevenZip),
     ([0x52, 0x61, 0x72, 0x21, 0x1A, 0x07], .rar), ([0x4C, 0x5A, 0x49, 0x50], .lzip),
     ([0x89, 0x4C, 0x5A, 0x4F, 0x00], .lzop), ([0x1F, 0x9D], .compress), ([0x1F, 0x8B], .gzip),
+    ([0x50, 0x4B, 0x07, 0x08], .splitZip),
     // pzstd begins with a skippable frame.
     ([0x50, 0x2A, 0x4D, 0x18], .zstd),
   ]
@@ -30,8 +33,8 @@ package enum PackedFormat: String, Sendable {
     }
   }
 
-  var isArchive: Bool { [.tar, .zip, .sevenZip, .rar].contains(self) }
-  var isSupported: Bool { ![.rar, .lzip, .lzop, .compress].contains(self) }
+  var isArchive: Bool { [.tar, .zip, .splitZip, .sevenZip, .rar].contains(self) }
+  var isSupported: Bool { ![.splitZip, .rar, .lzip, .lzop, .compress].contains(self) }
 
   private static let extensions: Set<Substring> = [
     "gz", "tgz", "tar", "zip", "xz", "txz", "zst", "tzst", "bz2", "tbz2", "tbz", "7z", "rar", "lz4",

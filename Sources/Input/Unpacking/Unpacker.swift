@@ -67,27 +67,40 @@ struct Unpacker {
   /// Stores the members that the listing of a directory would have, and returns them with their directories.
   ///
   /// Whether a member is ignored can depend on later ones. Doubtful members are therefore passed over, and the archive
-  /// is read again in the rare case that one of them is needed.
-  private mutating func extractListed(_ reader: ArchiveReader, _ archive: Path) -> (
-    files: [Path], directories: [Path]
-  ) {
-    let before = (bytesLeft, counts)
-    var (files, index) = extract(reader, archive) { !ArchiveIndex.mayIgnore($0) }
-    let listed = index.listedFiles
-    if !isStopped, listed.contains(where: ArchiveIndex.mayIgnore),
+  /// is read again in the rare case that one of them is needed. The same goes for hard links, which have no content, and
+  /// for a stream whose archives turn out to need a directory each.
+  private mutating func extractListed(
+    _ reader: ArchiveReader, _ archive: Path, separatesArchives: Bool = false
+  ) -> (files: [Path], directories: [Path]) {
+    let before = (bytesLeft, counts, listing.errors)
+    let empty = ArchiveIndex(separatesArchives: separatesArchives)
+    var (files, index) = extract(reader, archive, into: empty) {
+      empty.paths(of: $0).filter { !ArchiveIndex.mayIgnore($0) }
+    }
+    if index.repeatsNames, let again = ArchiveReader(archive) {
+      (files, isStopped, (bytesLeft, counts, listing.errors)) = ([], false, before)
+      return extractListed(again, archive, separatesArchives: true)
+    }
+    let (complete, listed) = (index, index.listedFiles)
+    if !isStopped,
+      listed.contains(where: ArchiveIndex.mayIgnore) || !listed.isDisjoint(with: index.linkNames),
       let again = ArchiveReader(archive)
     {
-      (files, (bytesLeft, counts)) = ([], before)
-      (files, index) = extract(again, archive, where: listed.contains)
+      (files, (bytesLeft, counts, listing.errors)) = ([], before)
+      (files, index) = extract(again, archive, into: empty) {
+        complete.paths(of: $0).filter(listed.contains)
+      }
     }
     return (files, index.listedDirectories.map(archive.appending))
   }
 
+  /// Stores each file under the names that `wantedNames` returns for it.
   private mutating func extract(
-    _ reader: ArchiveReader, _ archive: Path, where isWanted: (Path) -> Bool
+    _ reader: ArchiveReader, _ archive: Path, into empty: ArchiveIndex,
+    wantedNames: (ArchiveIndex.Member) -> [Path]
   ) -> ([Path], ArchiveIndex) {
     var files: [Path] = []
-    var index = ArchiveIndex()
+    var index = empty
     var (unnamed, unsupported) = (0, 0)
     entries: while !isStopped {
       switch reader.next() {
@@ -101,14 +114,26 @@ struct Unpacker {
       case .unnamed: unnamed += 1
       case .unsupportedMethod: unsupported += 1
       case .other: break
-      case .directory(let name): index.addDirectory(name)
+      case .directory(let name): index.addDirectory(.init(name, in: reader.archiveNumber))
+      case .hardLink(let name, let target):
+        index.addLink(.init(name, in: reader.archiveNumber), to: target)
       case .file(let written, let size):
-        guard let name = index.addFile(written), isWanted(name) else {
+        let member = ArchiveIndex.Member(written, in: reader.archiveNumber)
+        index.addFile(member)
+        let names = wantedNames(member)
+        guard let name = names.first else {
           // Passing over a member of a compressed archive takes as long as reading it.
           spend(size, on: archive)
           break
         }
-        if let file = storeMember(reader, name, of: archive) { files.append(file) }
+        guard let content = storeMember(reader, name, of: archive)?.temporaryFile else { break }
+        files += names.prefix(Self.maxMembers).map {
+          Path(archive.appending($0), temporaryFile: content)
+        }
+        counts.members += names.count - 1
+        if !isStopped, counts.members > Self.maxMembers {
+          stop(archive, .tooManyMembers(most: Self.maxMembers))
+        }
       }
       counts.entries += 1
       if counts.entries > Self.maxEntries { stop(archive, .tooManyMembers(most: Self.maxEntries)) }

@@ -124,7 +124,9 @@ extension SourceTreeBuilder {
       let isReported = files.contains { file in tree.errors.contains { $0.source == file.path.text }
       }
       guard unopened.isEmpty, !isReported else { return }
-      let sent = contents.first { if case .noText = $0 { true } else { false } }
+      let sent =
+        contents.first { $0 == .packed(.splitZip) }
+        ?? contents.first { if case .noText = $0 { true } else { false } }
       let isEmpty = SmallFile.names(in: root)?.isEmpty == true
       let other: InputError.Kind = isEmpty ? .emptyDirectory : .nothingRecognised
       tree.errors.append(InputError(root.text, listError(files) ?? sent?.errorKind ?? other))

@@ -43,7 +43,7 @@ extension SourceTreeBuilder {
         {
           return true
         }
-      case .directory, .other: continue
+      case .directory, .hardLink, .other: continue
       case .end: return false
       case .corrupt, .encrypted, .unnamed, .unsupportedMethod: return true
       }

@@ -256,7 +256,8 @@ struct SourceTreeBuilder: Sendable {
     _ path: Path, _ status: FileStatus, named name: Path? = nil
   ) -> DiscoveredFile? {
     let name = name ?? path
-    guard let peek = cachedProbe(path, status, name) else { return nil }
+    guard var peek = cachedProbe(path, status, name) else { return nil }
+    if peek.content == .binary, SplitZip.isPartName(path) { peek.content = .packed(.splitZip) }
     if let layouts, let index = SourceTreeBuilder.entry(of: name, layouts) {
       if [.server, .client, .text].contains(peek.content) {
         filesByLayout[index, default: []].append(path)

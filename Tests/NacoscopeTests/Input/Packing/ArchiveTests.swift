@@ -31,6 +31,16 @@ struct ArchiveTests {
     ShellCase("7z", "7z a out/logs.7z node?"),
     ShellCase("tar.gz on stdin", "tar czf out/stdin node?"),
     ShellCase("tar.xz on stdin", "tar cJf out/stdin node?"),
+    ShellCase("several tar.gz in a file", "for n in node?; do tar cz $n; done >out/logs.tgz"),
+    ShellCase("several tar.xz on stdin", "for n in node?; do tar cJ $n; done >out/stdin"),
+    ShellCase("several plain tars in a file", "for n in node?; do tar c $n; done >out/logs.tar"),
+    ShellCase(
+      "hard links to a hidden snapshot",
+      "mkdir .snapshot; cp -al node? .snapshot; tar czf out/logs.tgz .snapshot node?"),
+    ShellCase(
+      "a hard link to a hidden file",
+      "ln node1/naming-server.log .kept; tar cf out/logs.tar .kept node?"),
+    ShellCase("a file that tar was given twice", "tar cf out/logs.tar node? node1/*.log"),
     ShellCase("a tar.gz for each node", "for n in node?; do tar czf out/$n.tar.gz -C $n .; done"),
     ShellCase("a tar.xz for each node", "for n in node?; do tar cJf out/$n.tar.xz -C $n .; done"),
     ShellCase(
@@ -70,11 +80,42 @@ struct ArchiveTests {
   }
 
   @Test(
+    "archives of one stream that use the same names are a node each",
+    arguments: ["--format=gnu", "--format=pax", "--format=ustar -b 1"])
+  func sameNames(options: String) throws {
+    try Self.fixture.withCopy { folder in
+      let script = """
+        for n in node?; do touch $n/$(printf %099d 0); tar \(options) -cz -C $n .; done >logs.tgz
+        """
+      try ShellCase.run(script, in: folder)
+      let report = try CommandReport(of: "logs.tgz", in: folder, isPiped: false)
+      let plain = try CommandReport.original(Self.fixture)
+      #expect(report.nodes.count == plain.nodes.count && report.records == plain.records)
+      #expect(report.findings.count == plain.findings.count)
+      #expect(report.inputProblems == [] && report.isBalanced)
+    }
+  }
+
+  @Test(
+    "a split zip gets advice that works",
+    arguments: ["out", "out/a.zip", "out/a.z01", "out/a.z02", "- <out/a.zip"])
+  func splitZip(source: String) throws {
+    let script = """
+      python3 -c 'import random; open("pad", "wb").write(random.Random(1).randbytes(200000))'
+      zip -r -s 64k out/a.zip node? pad
+      exits 2 nacoscope \(source); grep 'split zip' said; test -z "$(grep -e --layout said)"
+      7z x out/a.zip -ologs; exits 0 nacoscope logs --fail-on never
+      """
+    try Self.fixture.withCopy { _ = try ShellCase.run(Self.prelude + script, in: $0) }
+  }
+
+  @Test(
     "what cannot be read is named, with status 2",
     arguments: [
       ("rm -r node3/*; tar czf out/a.tgz node?", "node3"),
       ("mv node[12] out; tar cJ node3 | head -c 40 >out/node3.tar.xz", "node3.*damaged"),
       ("tar cJ node? | head -c -900 >out/a.tar.xz", "damaged"),
+      ("{ tar cz node1 node2; tar cz node3 | head -c -900; } >out/a.tgz", "damaged"),
       ("7z a -pword out/a.7z node?", "password"),
       ("7z a -pword -mhe out/a.7z node?", "password"),
       ("tar cf 1.tar node?; zip 2.zip 1.tar; 7z a 3.7z 2.zip; tar cf out/4.tar 3.7z", "3 levels"),
