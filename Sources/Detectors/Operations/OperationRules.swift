@@ -260,7 +260,7 @@ package struct OperationRules: Detector {
           && abs($0.at - mark.at) <= Tolerance.sameMoment
       }
       guard !isOnline else { return nil }
-    } else if operation.kind == .online {
+    } else if operation.kind == .online, operation.weight == nil {
       return nil
     }
     updated.kind = .update

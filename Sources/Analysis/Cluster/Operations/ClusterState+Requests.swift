@@ -28,6 +28,12 @@ extension ClusterState {
     operation.members = membership.list(of: event.node)
     if kind == .update { operation.weight = event.weight }
     operation.miss = miss(of: event, kind)
+    // Scripts and the console send `enabled=true` with a weight, also for an instance that is online.
+    if kind == .online, operation.isSwitch, event.weight?.value == 0,
+      !isOffline(event.instance, asked: event)
+    {
+      operation.weight = event.weight
+    }
     if kind == .offline, operation.miss == nil { partialLists.recordOffline(of: event.service) }
     // Unlike a plain PUT, a partial update is refused for an instance that does not exist.
     if event.kind == .update, event.isPartial, event.status == 200 {
@@ -64,8 +70,10 @@ extension ClusterState {
     }
     if let last {
       // The same request on another node: it was offline until then.
+      let wasOffline =
+        last.isImplicitOnline || last.opener.weight?.value == 0 && last.weight == nil
       let isTwin =
-        last.isImplicitOnline && last.opener.node != event.node
+        wasOffline && last.opener.node != event.node
         && abs(last.opener.at - event.at) <= OperationStore.joinWindowMs
       return last.kind == .offline || isTwin
     }

@@ -66,6 +66,8 @@ package struct Operation: Sendable {
   package var identified: Certainty = .proved
   package var miss: Miss?
   /// The instance's weight after and before an `update`, if logged.
+  ///
+  /// An `online` has a weight if all it did was to set the weight to 0.
   package var weight: InstanceWeight?
   package var formerWeight: InstanceWeight?
   /// Possible interpretations of an unidentified `write`, best first.
