@@ -136,7 +136,11 @@ extension Facts {
     let members = ClusterMembers(views)
     let names = Dictionary(firstOf: nodes.flatMap { node in node.addresses.map { ($0, node.id) } })
     func name(_ address: String) -> InputText { names[InputText(address)] ?? InputText(address) }
-    self.members = Member.all(in: members, name: name)
+    // Every node lists itself, so one that was asked under another name already has a row.
+    let listed = Set(members.listed.map { InputText($0) })
+    self.members = Member.all(in: members, name: name).filter {
+      $0.address.map(listed.contains) == true
+    }
     let conditions =
       (members.faults + members.unheardFaults).map(MemberConditions.Condition.fault)
       + MemberRisk.ofVersions(views).map(MemberConditions.Condition.risk)
