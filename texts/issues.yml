@@ -162,6 +162,21 @@ Remedy.Step:
   checkRealHealth:
     en: 'The console shows their real health. Start or remove the unhealthy instances, or lower protectThreshold.'
     zh: '控制台可查看其真实健康状态。请启动或删除不健康的实例，或调低 protectThreshold。'
+  enableInstance:
+    en: 'Unless that is intended, put an instance online in the console, or with enabled=true.'
+    zh: '若非有意如此，请在控制台或用 enabled=true 将实例上线。'
+  raiseWeight:
+    en: 'Unless that is intended, set a weight above 0 in the console, and check the weight with which the provider registers.'
+    zh: '若非有意如此，请在控制台把权重设为大于 0，并检查提供者注册时使用的权重。'
+  checkProbe:
+    en: 'Nacos itself checks the health of a persistent instance: check that the provider runs, and that the nodes can reach its port.'
+    zh: '持久化实例的健康状态由 Nacos 主动探测：请确认提供者正在运行，且各节点能访问其端口。'
+  checkHeartbeats:
+    en: 'Check that the provider runs, and look for failed heartbeats in its naming.log.'
+    zh: '请确认提供者正在运行，并在其 naming.log 中查找失败的心跳。'
+  compareNames:
+    en: 'Check that the provider runs, and registers with the namespace id, group and cluster of the request. The console also shows offline instances.'
+    zh: '请确认提供者正在运行，且注册所用的命名空间 ID、分组和集群与该请求一致。控制台还会显示已下线的实例。'
   stopOrDisable:
     en: 'Stop the application, or take the instance offline with enabled=false. Then check the list of each node.'
     zh: '请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。'

@@ -102,6 +102,8 @@ private struct NameFilter {
   func narrowed(keeping numbers: IncidentNumbers) -> Facts {
     var part = facts
     part.unresolvedIssues = facts.unresolvedIssues.filter(includes) + clicksStillOpen
+    let services = Set(subjects.map(\.listedService))
+    part.listReadings.removeAll { !services.contains($0.service) }
     part.operations.removeAll {
       subjects.isDisjoint(with: $0.subjects) && $0.requestedAt?.node != word
     }

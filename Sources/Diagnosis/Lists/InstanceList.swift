@@ -16,6 +16,9 @@ struct InstanceList {
     var state: ListingState
     var cluster: String?
     var weight: Double?
+    /// Separate from `state`, since an offline instance can be unhealthy too.
+    var isHealthy: Bool
+    var isPersistent: Bool
   }
 
   var node: InputText = ""
@@ -32,7 +35,7 @@ struct InstanceList {
   var isProtected = false
   /// The Nacos clusters that were requested; empty for all.
   private var clusters: Set<String> = []
-  private var includesOffline = false
+  private(set) var includesOffline = false
   /// True for a v3 list for which no Nacos cluster was named, and that has no instance outside `DEFAULT`.
   private var mayBeOnlyDefault = false
 
@@ -62,7 +65,10 @@ struct InstanceList {
       guard let ip = item["ip"]?.string, let port = item["port"]?.integer else { return nil }
       let address = Address(ip: IPAddress.canonical(ip), port: Int(port))
       // An address can be registered in two Nacos clusters, and gets calls if either lists it.
-      if entries[address]?.state.isListed != true { entries[address] = Entry(item) }
+      let (entry, other) = (Entry(item), entries[address])
+      if other?.state.isListed != true || entry.isCallable && other?.isCallable == false {
+        entries[address] = entry
+      }
     }
     let names = [data["name"], items.first?["serviceName"], data["dom"]].compactMap { $0?.string }
     if let request { service = request.service }
@@ -103,7 +109,9 @@ struct InstanceList {
 
 extension InstanceList.Entry {
   fileprivate init(_ item: JSONValue) {
-    state = item[anyOf: "healthy", "valid"].isFalse ? .unhealthy : .online
+    isHealthy = !item[anyOf: "healthy", "valid"].isFalse
+    isPersistent = item["ephemeral"].isFalse
+    state = isHealthy ? .online : .unhealthy
     if item["enabled"].isFalse { state = .offline }
     cluster = item["clusterName"]?.string
     weight = item["weight"]?.number

@@ -62,8 +62,10 @@ extension Facts.UnresolvedIssue {
     case weightDiffers(nodes: [InputText], others: [InputText])
     /// A list says that the protection threshold of the service is reached.
     case protected
+    /// A saved list has no instance that consumers would call.
+    case nothingToCall(ListReading)
     /// A pasted write that no list confirms; after a delete, the client may register again.
-    case unconfirmedWrite(isAnswered: Bool, mayReturn: Bool)
+    case unconfirmedWrite(isAnswered: Bool, mayReturn: Bool, written: ListReading?)
     /// The members answer differently about the instance of a lag.
     case answers(Facts.Finding)
     case stored(StoredText)

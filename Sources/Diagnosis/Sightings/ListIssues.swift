@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Primitives
 
-/// Derives tasks from saved lists that differ, and from pasted writes that no list confirms.
+/// Derives tasks from saved lists that differ or have no instance to call, and from pasted writes that no list confirms.
 struct ListIssues {
   private typealias Issue = Facts.UnresolvedIssue
 
@@ -16,6 +16,32 @@ struct ListIssues {
     lists.rows.compactMap { difference(in: lists.status.instances[$0.index], $0.sightings) }
       + reader.writes.grouped(by: \.subject).compactMap(\.last).compactMap(unconfirmed)
       + reader.lists.filter(\.isProtected).grouped(by: \.service).map(protected)
+      + lists.readings.filter(needsCheck).map(nothingToCall)
+  }
+
+  var readingsWithoutTask: [ListReading] {
+    lists.readings.filter { $0.isWorthReporting && !needsCheck($0) }
+  }
+
+  /// True if a whole list has no instance to call, and no pasted request asked for that.
+  private func needsCheck(_ reading: ListReading) -> Bool {
+    guard reading.callableCount == 0, !reading.isPartial else { return false }
+    let last = reader.writes.last { $0.service.listedService == reading.service }
+    return last?.stopsCalls != true
+  }
+
+  private func nothingToCall(_ reading: ListReading) -> Issue {
+    let obstacles = reading.obstacles.map(\.obstacle)
+    let step: Remedy.Step =
+      switch obstacles.first {
+      case .offline: .enableInstance
+      case .zeroWeight: .raiseWeight
+      case .unhealthy: obstacles.contains(.persistent) ? .checkProbe : .checkHeartbeats
+      case nil, .persistent, .cluster: .compareNames
+      }
+    return Issue(
+      kind: .empty, subject: reading.service, nodes: reading.nodes,
+      observation: .nothingToCall(reading), repair: .own(Remedy(step: step)))
   }
 
   private func protected(_ lists: [InstanceList]) -> Issue {
@@ -74,7 +100,7 @@ struct ListIssues {
     let mayReturn = isDelete && write["ephemeral"] != "false"
     return Issue(
       kind: .unconfirmed, subject: subject,
-      observation: .unconfirmedWrite(isAnswered: write.isAnswered, mayReturn: mayReturn),
+      observation: .unconfirmedWrite(isAnswered: write.isAnswered, mayReturn: mayReturn, written: isDelete ? nil : ListReading(write, of: subject)),
       repair: .own(Remedy(step: mayReturn ? .stopOrDisable : .compareLists)),
       request: .list(ListRequest(subject, addresses: [InputText(write.host)], api: reader.api)))
   }
@@ -94,6 +120,10 @@ struct ListIssues {
 }
 
 extension InstanceRequest {
+  fileprivate var stopsCalls: Bool {
+    method == "DELETE" || self["enabled"] == "false" || self["weight"].flatMap(Double.init) == 0
+  }
+
   fileprivate var subject: Facts.Subject {
     var subject = service
     subject.ip = self["ip"].map { InputText($0) }

@@ -17,7 +17,9 @@ extension Facts {
     for sighting in lists.rows.flatMap(\.sightings) where troubled.contains(sighting.subject.ip) {
       facts.apply(sighting)
     }
-    facts.add(ListIssues(reader: reader, lists: lists).all, besides: unresolvedIssues)
+    let issues = ListIssues(reader: reader, lists: lists)
+    facts.add(issues.all, besides: unresolvedIssues)
+    facts.listReadings = issues.readingsWithoutTask
     let memberLists = facts.addMemberLists(transcripts, reader.naming)
     let complete = Set(reader.lists.filter { !$0.isPartial }.map(\.service))
     let isComplete =
@@ -44,6 +46,8 @@ struct SavedLists {
   private(set) var status: ClusterStatus
   /// The index of each row of a service that has a list, and the last sighting that decided each of its cells.
   private(set) var rows: [(index: Int, sightings: [Sighting])] = []
+  /// One for each service; none beside full logs or answers, which say more about the same instances.
+  private(set) var readings: [ListReading] = []
   private let logged: LoggedStatus
   private let facts: Facts
 
@@ -63,6 +67,11 @@ struct SavedLists {
     for var own in lists.grouped(by: \.service) {
       if own.allSatisfy({ $0.time != nil }) {
         own = own.sorted(on: { $0.time?.upperBound ?? 0 }, by: <)
+      }
+      if !facts.input.isHistory, facts.registry == nil,
+        let reading = ListReading(own.filter { !predatesLogs($0) })
+      {
+        readings.append(reading)
       }
       for index in addRows(for: own, to: byService[own[0].service, default: []]) {
         rows.append((index, apply(own, toRow: index)))

@@ -16,10 +16,11 @@ extension Facts.UnresolvedIssue {
     case .weightDiffers(let nodes, let others):
       WordingList.weightDiffers(nodes: NameList(nodes), others: NameList(others), subject: instance)
     case .protected: WordingList.protected(nodes: NameList(nodes), subject: service)
-    case .unconfirmedWrite(let isAnswered, mayReturn: true):
+    case .nothingToCall(let reading): reading.text
+    case .unconfirmedWrite(let isAnswered, mayReturn: true, _):
       WordingList.deleteAccepted(answer: Self.answer(isAnswered), subject: instance)
-    case .unconfirmedWrite(let isAnswered, mayReturn: false):
-      WordingList.writeAccepted(answer: Self.answer(isAnswered), subject: instance)
+    case .unconfirmedWrite(let isAnswered, mayReturn: false, let written):
+      ([WordingList.writeAccepted(answer: Self.answer(isAnswered), subject: instance).message] + (written?.reasons ?? [])).paragraph
     case .answers(let difference): difference.title
     case .stored: Message()
     }

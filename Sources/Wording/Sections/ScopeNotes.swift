@@ -16,7 +16,7 @@ package struct ScopeNotes: SectionBuilder {
       let others = words(WordingScope.othersOnly(nodes: wording.list(facts.nodes.map(\.id))))
       sentences[sentences.count - 1] += words.gap + others
     }
-    sentences += unread()
+    sentences += unread() + listReadings()
     if let narrowedTo = wording.narrowedTo {
       sentences.append(words(WordingVerdict.about(what: words.code(narrowedTo))))
     }
@@ -56,6 +56,16 @@ package struct ScopeNotes: SectionBuilder {
     }
     let more = problems.count - sentences.count
     if more > 0 { sentences.append(words(WordingScope.moreUnread(count: more))) }
+    return sentences
+  }
+
+  /// What the first few saved lists show, those with the largest share of uncalled instances first.
+  private func listReadings() -> [RichText] {
+    let all = facts.listReadings.sorted(
+      on: { Double($0.callableCount) / Double(max(1, $0.instanceCount)) }, by: <)
+    var sentences = all.prefix(Wording.maxNames).map { wording.localized($0.text) }
+    let more = all.count - sentences.count
+    if more > 0 { sentences.append(words(WordingList.moreServices(count: more))) }
     return sentences
   }
 

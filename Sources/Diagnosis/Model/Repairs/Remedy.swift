@@ -16,6 +16,7 @@ package struct Remedy: Sendable, Hashable {
     case putOnline, start, alignNamespace
     // Saved lists.
     case findCause, askTogether, checkRealHealth, stopOrDisable, compareLists
+    case enableInstance, raiseWeight, checkProbe, checkHeartbeats, compareNames
   }
 
   package internal(set) var step: Step
