@@ -873,6 +873,16 @@ vote-refused:
 raft-pre-vote:
   proves: {en: 'a member asked for an election because it had not heard from its leader', zh: '有成员因未收到 Leader 消息而请求选举'}
   not: {en: 'that the leader was gone: other members may still reach it', zh: '不能证明 Leader 已失效：其他成员可能仍认可'}
+  shows: change
+  once:
+    en: 'That is normal at a start, until a majority of the members runs.'
+    zh: '启动时在多数成员运行之前，这是正常现象。'
+  repeats:
+    en: 'Without a leader, offlines and persistent instances cannot be changed. That is normal only until a majority of the members runs.'
+    zh: '没有 leader 时无法修改上下线状态和持久实例。只有在多数成员启动之前，这才是正常的。'
+  decides:
+    en: 'alipay-jraft.log of each node shows whether a leader was elected once all members were up.'
+    zh: '各节点的 alipay-jraft.log 可以看出全部成员启动后是否选出了 leader。'
 raft-pre-vote-ignored:
   proves: raft-pre-vote
   not: raft-pre-vote
@@ -894,6 +904,16 @@ raft-log-empty:
 raft-rpc-failed:
   proves: {en: 'raft on this node could not reach the named node', zh: '本节点的 Raft 无法访问对方'}
   not: {en: 'that the other node is down', zh: '不能证明对方停机'}
+  shows: change
+  once:
+    en: 'That is normal while the other member has not started yet, or restarts.'
+    zh: '对方成员尚未启动或正在重启时，这是正常现象。'
+  repeats:
+    en: 'That is normal only while the other member is not running.'
+    zh: '只有在对方成员没有运行时，这才是正常的。'
+  decides:
+    en: 'If that member runs, test its address and port from this host with nc -vz.'
+    zh: '若该成员正在运行，请在本机用 nc -vz 测试其地址和端口。'
 raft-connected:
   proves: {en: 'the raft port of the named node accepted a connection from this node', zh: '对方的 Raft 端口接受了本节点的连接'}
   not: {en: 'that a raft group has a leader', zh: '不能证明 Raft 组已有 Leader'}

@@ -193,7 +193,6 @@ WordingAnswer:
   suspectVersion:
     en: 'If your settings are right and it still fails, suspect a bug in this version: try the newest release of Nacos, or of the client or library that logs this.'
     zh: '若配置无误而问题依旧，可能是该版本的缺陷：请尝试最新版本的 Nacos，或输出该日志的客户端、依赖库。'
-  changeShown: {en: 'If that was not intended, run nacoscope on the whole logs{if cluster} of all nodes{/} to see why it happened.', zh: '若这并非预期，请用 nacoscope 分析{if cluster}所有节点的{/}完整日志，查明原因。'}
   noErrorShown:
     en: 'If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).'
     zh: '若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。'
@@ -235,6 +234,10 @@ WordingAnswer:
   moreClicks: {en: '{count} more {count|change|changes} of this service failed too.', zh: '该服务另有 {count} 次变更同样失败。'}
   aftermath: {en: '{count} other problems come from that fault (use --all), such as this one:', zh: '另有 {count} 个问题由该故障引起（用 --all 查看），例如：'}
   repairFirst: {en: 'Check them again after the repair.', zh: '修复该故障后请重新检查。'}
+  linesShow: {en: 'WHAT THESE LINES SHOW', zh: '这些日志表明'}
+  stoppedFromOutside:
+    en: 'The process did not crash: it was sent a stop signal, or it ended itself after a failed start. If it had just started, the reason is the first error above these lines. Otherwise, if nobody meant to stop it, look for the sender: kill or a shutdown script, a closed terminal, systemd (journalctl), Docker (docker events), or a failed probe in Kubernetes (kubectl describe pod).'
+    zh: '进程并非崩溃，而是收到了停止信号，或启动失败后自行退出。若发生在启动过程中，原因是这些行之前的第一条错误。否则，若无人主动停止，请排查信号来源：kill 或停止脚本、终端被关闭、systemd（journalctl）、Docker（docker events）、Kubernetes 探针失败（kubectl describe pod）。'
 
 # The first line of the answer, and what only the answer on a terminal says.
 WordingVerdict:
@@ -490,6 +493,38 @@ WordingList:
   someInstance:
     en: 'an instance'
     zh: '某个实例'
+  noInstance: {en: 'The list of {subject} has no instance.', zh: '{subject} 的列表中没有实例。'}
+  noneCallable: {en: 'No instance in the list of {subject} can get calls.', zh: '{subject} 的列表中没有可被调用的实例。'}
+  allCallable:
+    en: 'The list of {subject} has {count} {count|instance|instances}, online and healthy.'
+    zh: '{subject} 的列表中有 {count} 个实例，在线且健康。'
+  someCallable:
+    en: 'Only {callable} of the {count} instances in the list of {subject} can get calls.'
+    zh: '{subject} 列表中的 {count} 个实例只有 {callable} 个可被调用。'
+  partial: {en: 'A filter or paging may have left instances out.', zh: '过滤或分页可能略去了部分实例。'}
+  offline: {en: '{instances} {instances|is|are} offline (enabled=false).', zh: '{instances} 已下线（enabled=false）。'}
+  unhealthy: {en: '{instances} {instances|is|are} unhealthy.', zh: '{instances} 不健康。'}
+  zeroWeight:
+    en: '{instances} {instances|has|have} weight 0, so Nacos clients do not select {instances|it|them}.'
+    zh: '{instances} 的权重为 0，不会被 Nacos 客户端选中。'
+  persistent:
+    en: '{instances} {instances|is|are} persistent, and {instances|stays|stay} registered even if the application dies.'
+    zh: '{instances} 是持久化实例，即使应用已退出也会保持注册。'
+  inCluster:
+    en: '{instances} {instances|is|are} in the Nacos cluster {cluster}, which consumers that ask for another cluster do not see.'
+    zh: '{instances} 位于 Nacos 集群 {cluster}，只查询其他集群的消费者看不到。'
+  inNamespace:
+    en: 'The service is in the namespace {namespace}, which providers and consumers must both name.'
+    zh: '该服务属于命名空间 {namespace}，提供者和消费者都必须指定它。'
+  inGroup:
+    en: 'The service is in the group {group}, which providers and consumers must both name.'
+    zh: '该服务属于分组 {group}，提供者和消费者都必须指定它。'
+  inBoth:
+    en: 'The service is in the namespace {namespace} and the group {group}, which providers and consumers must both name.'
+    zh: '该服务属于命名空间 {namespace} 和分组 {group}，提供者和消费者都必须指定它们。'
+  moreServices:
+    en: '`nacoscope status --all` also has the instances of {count} more {count|service|services}.'
+    zh: '另有 {count} 个服务，其实例可用 `nacoscope status --all` 查看。'
   membersHeader: {en: '{count} member {count|list|lists}', zh: '{count} 份成员列表'}
   membersAgree: {en: 'The member lists show no fault.', zh: '成员列表没有显示故障。'}
 
@@ -819,19 +854,13 @@ WordingScope:
     en: 'No problem was found, but only access logs were read. They do not say what failed inside a node: add nacos.log and the naming and config logs.'
     zh: '未发现问题，但只读取了访问日志，看不出节点内部的故障：请一并提供 nacos.log 以及 naming、config 日志。'
   nothingLeft: {en: 'No problems are left to report, but the logs may still contain some.', zh: '没有可报告的异常；这不表示日志中没有异常。'}
-  tooFew: {en: 'These lines say: {meanings}. They are too few to show that all is well.', zh: '这些日志表示：{meanings}。日志太少，不足以说明一切正常。'}
-  stopped:
-    en: 'These lines say: {meanings}. They are too few to show that all is well. The process did not crash: it was sent a stop signal, or it ended itself after a failed start. If it had just started, the reason is the first error above these lines. Otherwise, if nobody meant to stop it, look for the sender: kill or a shutdown script, a closed terminal, systemd (journalctl), Docker (docker events), or a failed probe in Kubernetes (kubectl describe pod).'
-    zh: '这些日志表示：{meanings}。日志太少，不足以说明一切正常。进程并非崩溃，而是收到了停止信号，或启动失败后自行退出。若发生在启动过程中，原因是这些行之前的第一条错误。否则，若无人主动停止，请排查信号来源：kill 或停止脚本、终端被关闭、systemd（journalctl）、Docker（docker events）、Kubernetes 探针失败（kubectl describe pod）。'
-  means: {en: '{says} ({count}×)', zh: '{says}（{count} 次）'}
-  meansNoHarm: {en: '{says} ({count}×, harmless)', zh: '{says}（{count} 次，无害）'}
+  tooFew: {en: 'These lines are too few to show that all is well.', zh: '日志太少，不足以说明一切正常。'}
   notUnderstood:
     en: 'The result is not certain: {unknown} of {records} records were not understood. The full report lists them under “Lines no pattern knows”.'
     zh: '无法判断是否有异常：{records} 条记录中有 {unknown} 条未能识别，见完整报告中的“未识别的日志”。'
   unreadMembers:
     en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.'
     zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。'
-  withValues: {en: '{says}: {values}', zh: '{says}：{values}'}
   onlyCollections:
     en: 'The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.'
     zh: 'GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。'
@@ -1619,7 +1648,7 @@ Facts.FailedCalls.Step:
   checkProvider: {en: 'Check the process and host of {instance}, and take it offline if it does not answer.', zh: '检查 {instance} 的进程和主机，若无响应则将其下线。'}
   checkBoth: {en: 'Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.', zh: '分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。'}
   checkReach: {en: 'Check whether the instances of {service} answer from the host of {consumer} and from another one. If from neither, check the providers; if from one, the network.', zh: '分别从 {consumer} 的主机和另一台主机检查 {service} 的实例能否访问。都不通则检查提供者，只有一处不通则检查网络。'}
-  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos {first:10773} to {last:10773} do not notice a silent gRPC client: upgrade to {fixed:10773} or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos {first:10773} 至 {last:10773} 发现不了失联的 gRPC 客户端，请升级到 {fixed:10773} 或更高版本。'}
+  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos {first:10773} to {last:10773} do not notice a silent gRPC client: upgrade to 2.5.5.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos {first:10773} 至 {last:10773} 发现不了失联的 gRPC 客户端，请升级到 2.5.5。'}
   retryBalancer: {en: 'To retry GET requests on another instance, add spring-retry to {consumer}.', zh: '若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。'}
   retryWebClient: {en: 'To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.', zh: '若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。'}
   retryGateway: {en: 'To retry GET requests on another instance, add the Retry filter to the route.', zh: '若要在其他实例上重试 GET 请求，为路由添加 Retry 过滤器。'}
@@ -1846,62 +1875,45 @@ WordingBug:
   known: {en: 'The cause is a bug of Nacos {version} ({issue}).', zh: '原因是 Nacos {version} 的缺陷（{issue}）。'}
   possible: {en: 'The cause may be a bug of Nacos {releases} ({issue}).', zh: '原因可能是 Nacos {releases} 的缺陷（{issue}）。'}
   fixedIn: {en: '{issue}, fixed in {releases}', zh: '{issue}，{releases} 修复'}
+  fixedOnlyIn: {en: '{issue} is fixed only from {release} on.', zh: '{issue} 从 {release} 起才修复。'}
   listed: {en: '{what} ({issue})', zh: '{what}（{issue}）'}
   consequence: {en: '{what}.', zh: '{what}。'}
   upgrade:
-    en: 'Upgrade Nacos to {release} or later. If it happens again before that, {step}.'
-    zh: '请将 Nacos 升级到 {release} 或更高版本。升级前若再次发生，请{step}。'
+    en: 'Upgrade Nacos to {release} or a later patch. If it happens again before that, {step}.'
+    zh: '请将 Nacos 升级到 {release} 或其后的补丁版本。升级前若再次发生，请{step}。'
 
-# The meaning of a few heartbeat or sync lines.
-WordingTraffic:
-  beat:
-    en: 'Heartbeats for {subject} still arrive ({rhythm}). While they do, it stays listed, and comes back if it is deleted.'
-    zh: '{subject} 的心跳仍在到达（{rhythm}）。只要心跳不停，它就留在列表中，删除后也会重新出现。'
-  sender:
-    en: 'They come from {peers}: if the instance should be gone, stop that process. naming-server.log shows what the node lists.'
-    zh: '心跳来自 {peers}：若该实例应当消失，请停止该进程。节点列出了什么见 naming-server.log。'
-  findSender:
-    en: 'The access log names the sender: search it{if cluster} on each node{/} for "beat" and that IP.'
-    zh: '访问日志记录了发送方：请在{if cluster}各节点的{/}访问日志中搜索 "beat" 和该 IP。'
-  restored:
-    en: 'A heartbeat registered {subject} again after it had been removed ({rhythm}). So some process still sends them, and a deletion does not last.'
-    zh: '{subject} 被移除后又因心跳重新注册（{rhythm}）。说明仍有进程在发送心跳，删除不会持久。'
-  unhealthy:
-    en: 'This node missed the heartbeats of {subject}, and marked it unhealthy ({rhythm}). Consumers do not call it until the next one arrives.'
-    zh: '本节点没有收到 {subject} 的心跳，将其标记为不健康（{rhythm}）。下一次心跳到达之前，消费者不会调用它。'
-  oldBeat:
-    en: 'The last one was at least {age} old, so this node had not checked it for that long. naming-server.log shows whether its members had changed.'
-    zh: '最后一次心跳至少在 {age} 之前，说明本节点这段时间一直没有检查它。成员是否变化见 naming-server.log。'
-  findBeats:
-    en: '{if cluster}The access logs of all nodes show{/}{if standalone}The access log shows{/} whether the client stopped sending{if cluster}, or reached another node{/}.'
-    zh: '{if cluster}各节点的{/}访问日志可以看出{if cluster}是客户端停止了发送，还是心跳到了其他节点{/}{if standalone}客户端是否停止了发送{/}。'
-  differs:
-    en: 'Two nodes had different copies of {subject} ({rhythm}), and it was sent again. If that repeats every 5 s, they may list different instances.'
-    zh: '两个节点上 {subject} 的副本不一致（{rhythm}），已重新同步。若每 5 秒重复一次，它们列出的实例可能不同。'
-  deleted:
-    en: 'The responsible node said that {subject} is gone ({rhythm}), so this node no longer lists its instances.'
-    zh: '责任节点通知 {subject} 已消失（{rhythm}），本节点不再列出其实例。'
-  received:
-    en: 'The responsible node sent its copy of {subject} ({rhythm}). This node lists what that copy has, whatever was deleted here.'
-    zh: '责任节点发来了 {subject} 的副本（{rhythm}）。本节点按该副本列出实例，与本地删除过什么无关。'
-  sent:
-    en: 'This node sent its state of {subject} to other nodes ({rhythm}), as it does after each change. They list what it sent, once the result is true.'
-    zh: '本节点把 {subject} 的状态发给了其他节点（{rhythm}），每次变更后都会如此。结果为 true 后，对方即按该状态列出实例。'
-  otherEnd: {en: 'At the other end: {peers}.', zh: '对端：{peers}。'}
-  findChange: {en: 'naming-server.log of both ends shows what changed.', zh: '变更内容见两端的 naming-server.log。'}
-  findOwner:
-    en: 'The sender has a DISTRO-START for it in protocol-distro.log, and the reason in naming-server.log.'
-    zh: '发送方的 protocol-distro.log 中有对应的 DISTRO-START，原因见其 naming-server.log。'
-  others: {en: 'There are such lines for {names} too.', zh: '{names} 也有同类日志。'}
-  once: {en: 'once', zh: '1 次'}
-  untimed: {en: 'the lines have no times', zh: '日志没有时间'}
+# The timeline of a few pasted lines.
+WordingExcerpt:
+  heading: {en: 'What these lines show', zh: '这些日志表明'}
+  withValues: {en: '{says}: {values}', zh: '{says}：{values}'}
+  withRemarks: {en: '{text} ({remarks})', zh: '{text}（{remarks}）'}
+  plain: {en: '{names}', zh: '{names}'}
+  service: {en: 'service {names}', zh: '服务 {names}'}
+  namespace: {en: 'namespace {names}', zh: '命名空间 {names}'}
+  group: {en: 'group {names}', zh: '分组 {names}'}
+  cluster: {en: 'cluster {names}', zh: '集群 {names}'}
+  size: {en: 'list size {names}', zh: '列表大小 {names}'}
+  empty: {en: 'no instances in the list', zh: '列表中没有实例'}
+  node: {en: 'node {names}', zh: '节点 {names}'}
+  subscriber: {en: 'to {names}', zh: '推送给 {names}'}
+  sender: {en: 'sent by {names}', zh: '来自 {names}'}
+  loggedBy: {en: 'logged by {names}', zh: '由 {names} 记录'}
+  harmless: {en: 'harmless', zh: '无害'}
+  lines: {en: '{count} lines', zh: '{count} 行'}
   regular: {en: '{count} times, every {interval}', zh: '{count} 次，每 {interval} 一次'}
   irregular: {en: '{count} times, up to {longest} apart', zh: '{count} 次，最长间隔 {longest}'}
-
-# The values in a few pasted lines, after what the lines mean.
-WordingValue:
-  service: {en: 'service {names}', zh: '服务 {names}'}
-  client: {en: 'client {names}', zh: '客户端 {names}'}
-  member: {en: 'node {names}', zh: '节点 {names}'}
-  size: {en: 'list size {sizes}', zh: '列表大小 {sizes}'}
-  empty: {en: 'no instances in the list', zh: '列表中没有实例'}
+  ifItGoesOn: {en: 'If it goes on: {meaning}', zh: '若持续出现：{meaning}'}
+  oldBeat:
+    en: 'The last heartbeat was at least {age} old, so this node had not checked it for that long. naming-server.log shows whether its members had changed.'
+    zh: '最后一次心跳至少在 {age} 之前，说明本节点这段时间一直没有检查它。成员是否变化见 naming-server.log。'
+  emptyList: {en: 'Callers that use this list have no instance to call.', zh: '使用该列表的调用方没有可调用的实例。'}
+  otherScope:
+    en: 'Providers and callers find each other only if they use the same namespace and group, and a cluster that the caller accepts.'
+    zh: '提供者与调用方须使用相同的命名空间和分组，且集群为调用方所接受，才能互相发现。'
+  contradiction:
+    en: 'These lines contradict each other: {address} expired for lack of heartbeats only {gap} after one. So the heartbeat did not reach the copy that expired. Compare its service, namespace and cluster, and check whether the nodes agree on the responsible node.'
+    zh: '这些日志互相矛盾：{address} 在一次心跳之后仅 {gap} 就因缺少心跳而过期，说明心跳没有到达过期的那份记录。请比对其服务、命名空间和集群，并检查各节点对责任节点的判断是否一致。'
+  beatsOn:
+    en: 'A heartbeat for {address} came {gap} after it was removed or marked unhealthy. So its client still runs, and brings it back.'
+    zh: '{address} 被移除或标记为不健康 {gap} 之后又有心跳到达，说明其客户端仍在运行，会使它恢复。'
+  returned: {en: '{address} came back {gap} after it was removed or marked unhealthy.', zh: '{address} 被移除或标记为不健康 {gap} 之后又回来了。'}

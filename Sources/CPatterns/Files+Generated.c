@@ -94,31 +94,31 @@ static const unsigned char file28[] = {
 #embed "../../patterns/logs/cluster/protocol-raft.yml"
 };
 static const unsigned char file29[] = {
-#embed "../../patterns/reasons/integrations/dubbo.yml"
+#embed "../../patterns/reasons/clients/java.yml"
 };
 static const unsigned char file30[] = {
-#embed "../../patterns/reasons/integrations/service-calls.yml"
+#embed "../../patterns/reasons/integrations/dubbo.yml"
 };
 static const unsigned char file31[] = {
-#embed "../../patterns/reasons/integrations/gateways.yml"
+#embed "../../patterns/reasons/integrations/service-calls.yml"
 };
 static const unsigned char file32[] = {
-#embed "../../patterns/reasons/clients/java-connections.yml"
+#embed "../../patterns/reasons/integrations/gateways.yml"
 };
 static const unsigned char file33[] = {
-#embed "../../patterns/reasons/integrations/spring-cloud.yml"
+#embed "../../patterns/reasons/clients/java-connections.yml"
 };
 static const unsigned char file34[] = {
-#embed "../../patterns/reasons/integrations/mcp.yml"
+#embed "../../patterns/reasons/integrations/spring-cloud.yml"
 };
 static const unsigned char file35[] = {
-#embed "../../patterns/reasons/integrations/seata.yml"
+#embed "../../patterns/reasons/integrations/mcp.yml"
 };
 static const unsigned char file36[] = {
-#embed "../../patterns/reasons/integrations/sentinel.yml"
+#embed "../../patterns/reasons/integrations/seata.yml"
 };
 static const unsigned char file37[] = {
-#embed "../../patterns/reasons/clients/java.yml"
+#embed "../../patterns/reasons/integrations/sentinel.yml"
 };
 static const unsigned char file38[] = {
 #embed "../../patterns/reasons/clients/java-runtime.yml"
@@ -326,15 +326,15 @@ static const embedded_file files[] = {
   {"patterns/logs/server/plugin-control.yml", file26, sizeof file26},
   {"patterns/logs/cluster/protocol-distro.yml", file27, sizeof file27},
   {"patterns/logs/cluster/protocol-raft.yml", file28, sizeof file28},
-  {"patterns/reasons/integrations/dubbo.yml", file29, sizeof file29},
-  {"patterns/reasons/integrations/service-calls.yml", file30, sizeof file30},
-  {"patterns/reasons/integrations/gateways.yml", file31, sizeof file31},
-  {"patterns/reasons/clients/java-connections.yml", file32, sizeof file32},
-  {"patterns/reasons/integrations/spring-cloud.yml", file33, sizeof file33},
-  {"patterns/reasons/integrations/mcp.yml", file34, sizeof file34},
-  {"patterns/reasons/integrations/seata.yml", file35, sizeof file35},
-  {"patterns/reasons/integrations/sentinel.yml", file36, sizeof file36},
-  {"patterns/reasons/clients/java.yml", file37, sizeof file37},
+  {"patterns/reasons/clients/java.yml", file29, sizeof file29},
+  {"patterns/reasons/integrations/dubbo.yml", file30, sizeof file30},
+  {"patterns/reasons/integrations/service-calls.yml", file31, sizeof file31},
+  {"patterns/reasons/integrations/gateways.yml", file32, sizeof file32},
+  {"patterns/reasons/clients/java-connections.yml", file33, sizeof file33},
+  {"patterns/reasons/integrations/spring-cloud.yml", file34, sizeof file34},
+  {"patterns/reasons/integrations/mcp.yml", file35, sizeof file35},
+  {"patterns/reasons/integrations/seata.yml", file36, sizeof file36},
+  {"patterns/reasons/integrations/sentinel.yml", file37, sizeof file37},
   {"patterns/reasons/clients/java-runtime.yml", file38, sizeof file38},
   {"patterns/reasons/third-party/spring-beans.yml", file39, sizeof file39},
   {"patterns/reasons/platform/tls.yml", file40, sizeof file40},

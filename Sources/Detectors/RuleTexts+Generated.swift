@@ -97,7 +97,7 @@ advice: [Bilingual("Check that the instances run and that the nodes can reach th
 "version": RuleWords(
 title: Bilingual("Nacos {detail} has {count|a known bug|known bugs} that can make lists wrong: {key}", "Nacos {detail} 有会使列表出错的已知缺陷：{key}"),
 text: Bilingual("It affects {affected}. The manual has the details under \"How Nacos behaves\".", "涉及 {affected}。详见手册“Nacos 的行为”。"),
-advice: [Bilingual("Upgrade to {fixed} or later.", "请升级到 {fixed} 或更高版本。")]),],
+advice: [Bilingual("Upgrade to {fixed} or a later patch.", "请升级到 {fixed} 或其后的补丁版本。")]),],
 falsePositives: [
 Bilingual("The size is that of the answers to nacoscope, which is near that of the copy but not the same. A raised limit is not visible in the answers.", "该大小取自节点对 nacoscope 的应答，与副本大小接近但不相同。应答中也看不出上限是否已调大。"),],
 limits: [:],
@@ -173,7 +173,7 @@ advice: [Bilingual("Restart the application at {subject}, so that it registers a
 "batch": RuleWords(
 title: Bilingual("{affected} could not copy the batch registration of {subject}, and {affected|lacks|lack} its new instances", "{affected} 未能同步 {subject} 的批量注册，因此缺少其新增实例"),
 text: Bilingual("The client registered a single instance and then a batch, as Dubbo 3 does. Applying the copy threw a ClassCastException.", "客户端先单个注册、后批量注册（Dubbo 3 即如此），应用副本时抛出 ClassCastException。"),
-advice: [Bilingual("Restart the application at {subject}, so that it registers again.", "请重启 {subject} 上的应用，使其重新注册。")]),],
+advice: [Bilingual("{if <2.3.1}Upgrade Nacos to 2.5.5: the copy can fail again at every start of the application.{/} {if >=2.3.0 <2.3.1}On 2.3.0, wait three minutes for the copy to repair itself.{/} {on <2.3.0}Restarting {affected} (one node at a time) may help.{/} {on >=2.3.1}Read the exception in naming-distro.log of {affected}.{/}", "{if <2.3.1}请将 Nacos 升级到 2.5.5：应用每次启动都可能再次同步失败。{/}{if >=2.3.0 <2.3.1}在 2.3.0 上等待 3 分钟，副本会自行修复。{/}{on <2.3.0}升级前可尝试逐个重启 {affected}。{/}{on >=2.3.1}请查看 {affected} 的 naming-distro.log 中的异常。{/}")]),],
 falsePositives: [
 Bilingual("The error does not name its client. It is taken from the line before, which may be of another thread.", "错误本身不含客户端，取自前一行，而那一行可能属于其他线程。"),],
 limits: [:],
@@ -298,7 +298,7 @@ advice: [Bilingual("Check the link from {from} to {to} (port 9849) and the host 
 "again": RuleWords(
 title: Bilingual("{to} dropped the client {detail} for a few seconds", "{to} 曾短暂丢弃客户端 {detail}"),
 text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间这些客户端的实例在该节点上缺失。"),
-advice: [Bilingual("{if <2.3.0}Upgrade to 2.3.0 or later.{/} {on >=2.3.0}Check the link from {from} to {to} (port 9849).{/}", "{if <2.3.0}请升级到 2.3.0 或更高版本。{/}{on >=2.3.0}检查 {from} 到 {to} 的链路（9849 端口）。{/}")]),],
+advice: [Bilingual("{if <2.3.0}Upgrade to 2.5.5.{/} {on >=2.3.0}Check the link from {from} to {to} (port 9849).{/}", "{if <2.3.0}请升级到 2.5.5。{/}{on >=2.3.0}检查 {from} 到 {to} 的链路（9849 端口）。{/}")]),],
 falsePositives: [
 Bilingual("2.1.2 to 2.2.4 drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in 2.3.0).", "2.1.2 至 2.2.4 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，2.3.0 修复）。"),],
 limits: ["settled": Bilingual("how late the connected node may log the end of a connection, ms", "持有连接的节点最晚多久会记录连接断开，毫秒"),],
@@ -1234,7 +1234,7 @@ advice: [Bilingual("Take it offline, or wait until three minutes after the last 
 "copy": RuleWords(
 title: Bilingual("{subject} was running, but its copy on {affected} expired", "{subject} 仍在运行，但它在 {affected} 上的副本过期"),
 text: Bilingual("Its provider stayed connected to another node. A node drops its copy of a connection when no verification has succeeded for 3 min. Consumers of {affected} could not call it for up to {lastedMs}.", "该服务提供者一直连接在另一个节点上。如果 3 分钟内没有一次校验成功，节点就会丢弃该连接的副本。连接到 {affected} 的消费者无法调用该实例，最长持续 {lastedMs}。"),
-advice: [Bilingual("{if <2.3.0}Upgrade to 2.3.0 or later (#10056).{/} {on >=2.3.0}Check the link from the other nodes to {affected} (port 9849).{/}", "{if <2.3.0}请升级到 2.3.0 或更高版本（#10056）。{/}{on >=2.3.0}检查其他节点到 {affected} 的链路（9849 端口）。{/}")]),
+advice: [Bilingual("{if <2.3.0}Upgrade to 2.5.5 (#10056).{/} {on >=2.3.0}Check the link from the other nodes to {affected} (port 9849).{/}", "{if <2.3.0}请升级到 2.5.5（#10056）。{/}{on >=2.3.0}检查其他节点到 {affected} 的链路（9849 端口）。{/}")]),
 "dropped": RuleWords(
 title: Bilingual("{subject} was running, but {affected} dropped it", "{subject} 仍在运行，却被 {affected} 移除"),
 text: Bilingual("It kept sending heartbeats, or was back as soon as it could connect. Consumers of {affected} could not call it for up to {lastedMs}.", "该实例一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用该实例，最长持续 {lastedMs}。"),

@@ -31,3 +31,4 @@
 @_exported import enum Detectors.RuleVariant
 @_exported import typealias Detectors.RuleWords
 @_exported import enum Detectors.Severity
+@_exported import struct Explaining.LineValues

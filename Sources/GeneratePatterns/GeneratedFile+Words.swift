@@ -147,15 +147,15 @@ extension GeneratedFile {
 
   private static func events(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {
     let root = reader.file.root
-    try reader.file.check(root, EventKind.allCases.map(\.rawValue))
+    let ofPatterns = (root.entries ?? []).filter { $0.value["proves"] == nil }.map(\.key)
+    try reader.file.check(root, EventKind.allCases.map(\.rawValue) + ofPatterns)
     var text = head(
       "texts/events.yml", "import Analysis\nimport Primitives\n\nextension EventMeaning {")
     text +=
       "  /// The meaning of an event kind; nil for kinds that no pattern produces.\n"
     text += "  static func words(of kind: EventKind) -> EventMeaning? {\n    switch kind {\n"
     for kind in EventKind.allCases {
-      guard let entry = root[kind.rawValue] else { continue }
-      try reader.file.check(entry, ["proves", "not"])
+      guard let entry = root[kind.rawValue], entry["proves"] != nil else { continue }
       let proves = try reader.text("proves", in: entry, of: root)
       let not = try reader.text("not", in: entry, of: root)
       text += "    case .\(kind):\n      return EventMeaning(\n"
@@ -163,7 +163,39 @@ extension GeneratedFile {
     }
     return GeneratedFile(
       path: "Sources/Explaining/EventMeaning+Generated.swift",
-      text: text + "    default: return nil\n    }\n  }\n}\n")
+      text: text + "    default: return nil\n    }\n  }\n}\n\n" + (try consequences(reader)))
+  }
+
+  /// Generates the lookup of the entries of texts/events.yml that say what follows from a line.
+  private static func consequences(_ reader: BilingualTextReader) throws(YamlFileError) -> String {
+    let (file, root) = (reader.file, reader.file.root)
+    let sentences = ["once", "repeats", "decides"]
+    var (cases, patterns) = ("", [String]())
+    for entry in root.entries ?? [] {
+      try file.check(entry.value, ["proves", "not", "shows", "patterns"] + sentences)
+      guard entry.value["shows"] != nil || entry.value["proves"] == nil else { continue }
+      let effect = try file.value("shows", in: entry.value).text ?? ""
+      cases += "    case \(quoted(entry.key)):\n      return Consequence(name, .\(effect)"
+      for key in sentences {
+        cases += ",\n\(key): \(literal(try reader.text(key, in: entry.value, of: root)))"
+      }
+      cases += ")\n"
+      guard let ids = entry.value["patterns"] else { continue }
+      patterns += try file.items(of: ids).map { "\(quoted($0.text ?? "")): \(quoted(entry.key))" }
+    }
+    return """
+      extension Consequence {
+        static func named(_ name: String) -> Consequence? {
+          switch name {
+      \(cases)    default: return nil
+          }
+        }
+
+        /// The names of the consequences by pattern id; an id that ends in `*` is a prefix.
+        static let namesByPattern: [String: String] = [\(patterns.isEmpty ? ":" : lines(patterns))]
+      }
+
+      """
   }
 
   static func head(_ source: String, _ opening: String) -> String {

@@ -27,8 +27,6 @@ Bilingual("What each node listed", "各节点列出的实例"):
 Bilingual("What the server listed", "服务端列出的实例"),
 Bilingual("All nodes were healthy.", "各节点运行正常。"):
 Bilingual("The server was healthy.", "服务端运行正常。"),
-Bilingual("If that was not intended, run nacoscope on the whole logs of all nodes to see why it happened.", "若这并非预期，请用 nacoscope 分析所有节点的完整日志，查明原因。"):
-Bilingual("If that was not intended, run nacoscope on the whole logs to see why it happened.", "若这并非预期，请用 nacoscope 分析完整日志，查明原因。"),
 Bilingual("all nodes applied it", "所有节点均已生效"):
 Bilingual("the server applied it", "已生效"),
 Bilingual("all nodes applied it in {seconds} s", "{seconds} 秒内所有节点生效"):
@@ -56,9 +54,5 @@ Bilingual("Look for late heartbeats in naming-event.log.", "在 naming-event.log
 Bilingual("The nodes' naming-server.log and naming-push.log would show how long each node listed it.", "各节点的 naming-server.log 和 naming-push.log 可以说明每个节点保留了它多久。"):
 Bilingual("naming-server.log and naming-push.log would show how long the server listed it.", "naming-server.log 和 naming-push.log 可以说明服务端保留了它多久。"),
 Bilingual("The nodes' naming-server.log would show whether any was registered.", "各节点的 naming-server.log 可以说明当时是否有实例注册。"):
-Bilingual("naming-server.log would show whether any was registered.", "naming-server.log 可以说明当时是否有实例注册。"),
-Bilingual("The access log names the sender: search it on each node for \"beat\" and that IP.", "访问日志记录了发送方：请在各节点的访问日志中搜索 \"beat\" 和该 IP。"):
-Bilingual("The access log names the sender: search it for \"beat\" and that IP.", "访问日志记录了发送方：请在访问日志中搜索 \"beat\" 和该 IP。"),
-Bilingual("The access logs of all nodes show whether the client stopped sending, or reached another node.", "各节点的访问日志可以看出是客户端停止了发送，还是心跳到了其他节点。"):
-Bilingual("The access log shows whether the client stopped sending.", "访问日志可以看出客户端是否停止了发送。"),]
+Bilingual("naming-server.log would show whether any was registered.", "naming-server.log 可以说明当时是否有实例注册。"),]
 }

@@ -77,6 +77,11 @@ extension Remedy.Step {
     case .`findCause`: return Message(generated: Bilingual("It may still get calls. If the lists still differ after a few seconds, check the connections between the nodes (by default ports 8848, 7848 and, from 2.0 on, 9849), and run nacoscope on the logs of all nodes.", "它可能仍被调用。若几秒后列表仍不一致，请检查节点之间的连接（默认端口 8848、7848，2.0 起还有 9849），并用 nacoscope 分析所有节点的日志。"))
     case .`askTogether`: return Message(generated: Bilingual("These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.", "这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。"))
     case .`checkRealHealth`: return Message(generated: Bilingual("The console shows their real health. Start or remove the unhealthy instances, or lower protectThreshold.", "控制台可查看其真实健康状态。请启动或删除不健康的实例，或调低 protectThreshold。"))
+    case .`enableInstance`: return Message(generated: Bilingual("Unless that is intended, put an instance online in the console, or with enabled=true.", "若非有意如此，请在控制台或用 enabled=true 将实例上线。"))
+    case .`raiseWeight`: return Message(generated: Bilingual("Unless that is intended, set a weight above 0 in the console, and check the weight with which the provider registers.", "若非有意如此，请在控制台把权重设为大于 0，并检查提供者注册时使用的权重。"))
+    case .`checkProbe`: return Message(generated: Bilingual("Nacos itself checks the health of a persistent instance: check that the provider runs, and that the nodes can reach its port.", "持久化实例的健康状态由 Nacos 主动探测：请确认提供者正在运行，且各节点能访问其端口。"))
+    case .`checkHeartbeats`: return Message(generated: Bilingual("Check that the provider runs, and look for failed heartbeats in its naming.log.", "请确认提供者正在运行，并在其 naming.log 中查找失败的心跳。"))
+    case .`compareNames`: return Message(generated: Bilingual("Check that the provider runs, and registers with the namespace id, group and cluster of the request. The console also shows offline instances.", "请确认提供者正在运行，且注册所用的命名空间 ID、分组和集群与该请求一致。控制台还会显示已下线的实例。"))
     case .`stopOrDisable`: return Message(generated: Bilingual("Stop the application, or take the instance offline with enabled=false. Then check the list of each node.", "请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。"))
     case .`compareLists`: return Message(generated: Bilingual("Ask each node for its list, and give the commands with their output to nacoscope.", "请查询每个节点的列表，并把命令和输出一起交给 nacoscope。"))
     }

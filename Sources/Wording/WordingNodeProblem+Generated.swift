@@ -3,10 +3,10 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `neverLed`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `slowLink`, `repeatedCuts`, `unreliable`, `unreliableOrSlow`, `cutOffOrSlow`, `pausedOrUnreached`, `oneWayOrPort`, `host`, `downOrShutDown`, `startedLater`, `longCollectionOfG1`, `longCollectionOfParallel`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `singleHostChanged`, `singlePortChanged`, `persistentAddressChanged`, `leaderless`, `neverLed`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `slowLink`, `repeatedCuts`, `unreliable`, `unreliableOrSlow`, `cutOffOrSlow`, `pausedOrUnreached`, `oneWayOrPort`, `host`, `downOrShutDown`, `startedFirst`, `startedLater`, `longCollectionOfG1`, `longCollectionOfParallel`, `unidentified` }
 
 extension WordingNodeProblem {
-  func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
+  func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, movedFrom: any MessageArgument, movedTo: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
     switch self {
     case .`cutOff`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]),
@@ -215,6 +215,16 @@ title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} ch
 text: Message(generated: Bilingual("Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.", "它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
 advice: [Message(generated: Bilingual("Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.", "请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。"))],
 ongoingTitle: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]))
+    case .`singleHostChanged`: return ProblemTexts(
+title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Its raft groups still consist of {movedFrom}, but it is {movedTo} now, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.", "它的各 Raft 组仍由 {movedFrom} 组成，而它现在是 {movedTo}，因此无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。"), ["movedFrom": movedFrom.message, "movedTo": movedTo.message]),
+advice: [Message(generated: Bilingual("Give it back the old address, {movedFrom} (nacos.server.ip). If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.", "请恢复它原来的地址 {movedFrom}（nacos.server.ip）。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。"), ["movedFrom": movedFrom.message])],
+ongoingTitle: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]))
+    case .`singlePortChanged`: return ProblemTexts(
+title: Message(generated: Bilingual("The port of {nodes} changed from {movedFrom} to {movedTo}, so raft had no leader", "{nodes} 的端口已从 {movedFrom} 改为 {movedTo}，Raft 因此没有 Leader"), ["movedFrom": movedFrom.message, "movedTo": movedTo.message, "nodes": nodes.message]),
+text: Message(generated: Bilingual("Its raft groups still have the old port, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.", "它的各 Raft 组仍记录着旧端口，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
+advice: [Message(generated: Bilingual("Start it on port {movedFrom} again. To keep {movedTo}, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.", "请改回 {movedFrom} 端口并重启。若要保留 {movedTo}，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。"), ["movedFrom": movedFrom.message, "movedTo": movedTo.message])],
+ongoingTitle: Message(generated: Bilingual("The port of {nodes} changed from {movedFrom} to {movedTo}, so raft has no leader", "{nodes} 的端口已从 {movedFrom} 改为 {movedTo}，Raft 因此没有 Leader"), ["movedFrom": movedFrom.message, "movedTo": movedTo.message, "nodes": nodes.message]))
     case .`persistentAddressChanged`: return ProblemTexts(
 title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.", "Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。")),
@@ -441,6 +451,9 @@ advice: [Message(generated: Bilingual("Check the host or the storage that {nodes
 title: Message(generated: Bilingual("{nodes} was restarted", "{nodes} 重启"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} stopped, and was up again {time} later. Its {detail} decides whether it was shut down or crashed.", "{nodes} 停止，{time} 后重新启动完成。其 {detail} 可以判定是正常关闭还是崩溃。"), ["detail": detail.message, "nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Unless this is maintenance, find out why {nodes} stopped.", "若不是计划内的维护，请查明 {nodes} 停止的原因。"), ["nodes": nodes.message])])
+    case .`startedFirst`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was started before {peers}", "{nodes} 早于 {peers} 启动"), ["nodes": nodes.message, "peers": peers.message]),
+text: Message(generated: Bilingual("Its member reports failed for {time} after its start, and then no more. That is normal when nodes are started one after another.", "它启动后的 {time} 内成员上报失败，之后不再失败。节点依次启动时这是正常现象。"), ["time": time.message]))
     case .`startedLater`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was started after its peers", "{nodes} 晚于其他节点启动"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The nodes that were started first missed it for {time}, until it was up.", "先启动的节点有 {time} 联系不上它，直到它启动完成。"), ["time": time.message]))
@@ -569,6 +582,8 @@ advice: [Message(generated: Bilingual("Find out why they died.", "请查明它�
     case .`raftBehind`: return ProblemTexts()
     case .`addressChanged`: return ProblemTexts()
     case .`singleAddressChanged`: return ProblemTexts()
+    case .`singleHostChanged`: return ProblemTexts()
+    case .`singlePortChanged`: return ProblemTexts()
     case .`persistentAddressChanged`: return ProblemTexts()
     case .`leaderless`: return ProblemTexts()
     case .`neverLed`: return ProblemTexts()
@@ -656,6 +671,7 @@ advice: [Message(generated: Bilingual("Find out why their network failed.", "请
     case .`host`: return ProblemTexts()
     case .`downOrShutDown`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were restarted", "{count} 个节点重启"), ["count": count.message]))
+    case .`startedFirst`: return ProblemTexts()
     case .`startedLater`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were started after their peers", "{count} 个节点晚于其他节点启动"), ["count": count.message]))
     case .`longCollectionOfG1`: return ProblemTexts(

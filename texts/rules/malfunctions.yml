@@ -89,7 +89,7 @@ copy-failed:
       # Dubbo repeats both registrations at every start, so restarting the application is no repair. Only from 2.3.0
       # does batchRegisterInstance change the revision, which lets the verification notice the old copy.
       advice:
-        - en: '{if <{fixed:11701}}Upgrade Nacos to 2.5.5: the copy can fail again at every start of the application.{/} {if >={last:11701} <{fixed:11701}}On {last:11701}, wait three minutes for the copy to repair itself.{/} {on <{last:11701}}Meanwhile, restarting {affected} (one node at a time) may help.{/} {on >={fixed:11701}}Read the exception in naming-distro.log of {affected}.{/}'
+        - en: '{if <{fixed:11701}}Upgrade Nacos to 2.5.5: the copy can fail again at every start of the application.{/} {if >={last:11701} <{fixed:11701}}On {last:11701}, wait three minutes for the copy to repair itself.{/} {on <{last:11701}}Restarting {affected} (one node at a time) may help.{/} {on >={fixed:11701}}Read the exception in naming-distro.log of {affected}.{/}'
           zh: '{if <{fixed:11701}}请将 Nacos 升级到 2.5.5：应用每次启动都可能再次同步失败。{/}{if >={last:11701} <{fixed:11701}}在 {last:11701} 上等待 3 分钟，副本会自行修复。{/}{on <{last:11701}}升级前可尝试逐个重启 {affected}。{/}{on >={fixed:11701}}请查看 {affected} 的 naming-distro.log 中的异常。{/}'
   false-positives:
     - {en: 'The error does not name its client. It is taken from the line before, which may be of another thread.', zh: '错误本身不含客户端，取自前一行，而那一行可能属于其他线程。'}

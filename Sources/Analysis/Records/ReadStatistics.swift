@@ -16,6 +16,8 @@ package struct ReadStatistics: Sendable {
     package var cutBytes: Int64 = 0
     package var cutRecords: Int64 = 0
     package var stampless: Int64 = 0
+    /// The line endings that stand for the lines of other logs in a mixed file; they move offsets, but are not in `bytes`.
+    package var fillerBytes: Int64 = 0
     /// The earliest record timestamp, or `Record.noTimestamp` if no record had one.
     package var firstTimestamp = Record.noTimestamp
     /// The latest record timestamp, or `Record.noTimestamp` if no record had one.
@@ -34,6 +36,7 @@ package struct ReadStatistics: Sendable {
       cutBytes += other.cutBytes
       cutRecords += other.cutRecords
       stampless += other.stampless
+      fillerBytes += other.fillerBytes
       extendTimeSpan(first: other.firstTimestamp, last: other.lastTimestamp)
     }
 

@@ -117,6 +117,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   /// Splits the bytes from the last `fill` into records, using the file position in `chunk`.
   package mutating func cut(_ chunk: FileChunk) {
     if chunk.fillers > 0 {
+      counts.fillerBytes += Int64(chunk.fillers)
       counts.bytes -= Int64(chunk.fillers)
       counts.separatorBytes -= Int64(chunk.fillers)
       counts.lines -= Int64(chunk.fillers)
@@ -162,7 +163,7 @@ package struct RecordFramer: ~Copyable, Sendable {
 
   private mutating func flushCounts() {
     // Filler newlines are subtracted in advance, so the separator count alone may be non-zero.
-    if counts.bytes != 0 || counts.records != 0 || counts.lines != 0 || counts.separatorBytes != 0 {
+    if counts.bytes != 0 || counts.records != 0 || counts.lines != 0 || counts.separatorBytes != 0 || counts.fillerBytes != 0 {
       coverage.add(counts, file: file)
     }
     counts = ReadStatistics.Counts()

@@ -69,7 +69,7 @@ package enum AllClearCheck {
     if facts.input.logs == .requests { return .onlyRequests }
     if facts.inputProblems.contains(where: \.isFullTable) { return .incomplete }
     guard facts.unreadNodes.isEmpty, facts.inputProblems.isEmpty else { return .nothingInRest }
-    guard facts.meanings.isEmpty else { return .tooFewLines }
+    guard facts.excerpt.isEmpty else { return .tooFewLines }
     let selectsOnlyTime = facts.otherFilters.map(\.option)
       .allSatisfy(["--since", "--until", "--incident"].contains)
     guard selectsOnlyTime else { return .allFiltered }

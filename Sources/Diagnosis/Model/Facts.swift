@@ -61,12 +61,8 @@ package struct Facts: Sendable {
   package var harmless: [PatternSummary] = []
   /// The reason why each logged error is or is not a task, for `-v`.
   package var errorDecisions: [ErrorDecision] = []
-  /// Explanations of the matched lines, filled only for short excerpts.
-  package var meanings: [PatternSummary] = []
-  /// True if one of `meanings` is a change of the registry.
-  package var showsChange = false
-  /// The heartbeats and syncs in a few lines, the most telling first.
-  package var traffic: [TrafficSeries] = []
+  /// The recognised lines, if the input is a short excerpt.
+  package var excerpt: [LineSeries] = []
   package private(set) var input = InputKind.nothing(.applications)
   /// True if dated application lines are followed by lines that have only a time of day.
   package var endsUndated: Bool {
@@ -76,6 +72,8 @@ package struct Facts: Sendable {
   }
   package var unmatched: [UnmatchedLineGroup] = []
   package var responses = Responses() { didSet { input = InputKind(self) } }
+  /// What saved lists show about the services that have no task for it.
+  package internal(set) var listReadings: [ListReading] = []
   /// Set if the members were asked.
   package var registry: RegistrySummary? { didSet { input = InputKind(self) } }
   package internal(set) var api = NodeAPI()

@@ -87,6 +87,12 @@ package enum AnswerJSON {
       }
       if let line = answer.lateSync { json.member("lateSync", text(line)) }
       if let line = answer.heartbeats { json.member("heartbeats", text(line)) }
+      if case let lines = answer.excerpt.entries.prefix(limits.others + 1), !lines.isEmpty {
+        json.objects("lines", Array(lines)) { json, entry in
+          json.member("time", entry.time.map(text))
+          json.member("text", text(entry.paragraph(words)))
+        }
+      }
       json.member("notRead", unread.prefix(limits.others + 1).map(text))
       json.member("closing", textIfAny(answer.closing))
       let more = [

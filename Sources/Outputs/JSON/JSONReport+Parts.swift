@@ -273,7 +273,7 @@ extension JSONWriter {
   mutating func harmless(_ item: Facts.PatternSummary) {
     member("pattern", item.pattern)
     member("count", item.count)
-    member("says", item.says)
+    member("says", item.definition.says)
   }
 
   mutating func unmatched(_ item: Facts.UnmatchedLineGroup) {

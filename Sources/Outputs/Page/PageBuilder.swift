@@ -42,7 +42,7 @@ struct PageBuilder: SectionBuilder {
     page.sections += members() + ActivitySection(wording).build()
     page.sections +=
       HTMLPage.sections(postMortem.askedFindings) + incidents(postMortem)
-      + InstanceTable(wording).build()
+      + HTMLPage.sections(postMortem.excerpt) + InstanceTable(wording).build()
       + HTMLPage.sections(KnownProblemsSection(wording).blocks())
     for case .part(let title, _, let blocks) in Appendix(wording).parts {
       page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))

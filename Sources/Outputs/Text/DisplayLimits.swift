@@ -21,6 +21,8 @@ struct DisplayLimits {
 
   static var unlimited: Self { Self(linesPerEntry: .max, commands: .max, maxEntries: .max) }
 
+  static var ofExcerpt: Self { Self(maxEntries: 8) }
+
   /// An empty line, if there is room for one.
   var gap: [String] { hasGaps ? [""] : [] }
 

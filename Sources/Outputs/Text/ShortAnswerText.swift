@@ -4,7 +4,7 @@ import Primitives
 package struct ShortAnswerText {
   /// The number of lines that the text is shortened to; a command counts as one.
   ///
-  /// Only further tasks, late sync and heartbeats, the findings of `--only`, the incidents and the exit status come on top.
+  /// Only further tasks, the lines of an excerpt, late sync and heartbeats, the findings of `--only`, the incidents and the exit status come on top.
   static let maxLines = 14
   /// The same for an answer that opens with the summary of an incident.
   private static let maxLinesWithLead = 18
@@ -80,7 +80,10 @@ package struct ShortAnswerText {
     }
     limits.namesAllTasks = true
     if answer.lead != nil, lines.count + 1 < Self.causeLine { lines += limits.gap }
-    lines += body(answer, limits)
+    let excerpt = section(answer.excerpt, wording.options.showsAll ? .unlimited : .ofExcerpt)
+    // Without tasks, the lines are the answer, and the closing sentence refers to them.
+    let leadsWithExcerpt = answer.parts.isEmpty && answer.lead == nil
+    lines += leadsWithExcerpt ? excerpt + body(answer, limits) : body(answer, limits) + excerpt
     lines += section(answer.askedFindings, wording.options.showsAll ? .unlimited : DisplayLimits())
     if !answer.incidentLines.isEmpty { lines += limits.gap + incidentList(answer.incidentLines) }
     if !answer.flags.isEmpty { lines += limits.gap + wrapped(answer.flags) }
@@ -160,7 +163,7 @@ package struct ShortAnswerText {
     let shown = limits.shown(of: part)
     guard !shown.isEmpty else { return part.hasTasks ? omissionNote(part.entries.count) : [] }
     let tone: SemanticColor? = part.title == .leftToDo ? .trouble : .warning
-    let title = RichText.toned(.strong(words(part.title)), part.title == .happened ? nil : tone)
+    let title = RichText.toned(.strong(words(part.title)), [.happened, .linesShow].contains(part.title) ? nil : tone)
     var lines = limits.gap + [writer.line(title)]
     let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }
     let widest = width(of: times)

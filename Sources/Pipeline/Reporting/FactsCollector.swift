@@ -81,11 +81,9 @@ struct FactsCollector {
     base.unmatched = unmatched.rows
     base.harmless = lines { $0.isHarmless }
     if !base.input.isHistory {
-      // List lines that produce events before routine lines.
-      base.meanings = [true, false].flatMap { isEvent in
-        lines { ($0.event != nil) == isEvent }.sorted { $0.count > $1.count }
-      }
-      ExcerptValues(primarySources.map(\.run), patterns, texts).add(to: &base)
+      var reader = ExcerptReader(patterns, analyzer.clusterState.clocks)
+      for source in primarySources { reader.read(source.run, of: name(of: source.run.node), texts) }
+      base.excerpt = reader.series(lines { _ in true })
     }
     let skipped = skippedFiles()
     base.skipped = skipped.map(\.row)

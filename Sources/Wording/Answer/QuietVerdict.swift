@@ -1,6 +1,6 @@
 /// Words the verdict on facts without findings.
 struct QuietVerdict: SectionBuilder {
-  private static let maxMeanings = 4
+  
 
   let wording: Wording
 
@@ -28,21 +28,8 @@ struct QuietVerdict: SectionBuilder {
     case .nothingInRest: unknown(words(WordingScope.nothingInRest))
     case .missingAnswers: unknown(wording.localized(facts.missingAnswers ?? Message()))
     case .notComparable: unknown(words(WordingList.notComparable))
-    case .tooFewLines: unknown(words(meanings))
+    case .tooFewLines: unknown(words(WordingScope.tooFew))
     }
   }
 
-  /// What the few lines of the input mean.
-  private var meanings: WordingScope {
-    let harmless = Set(facts.harmless.map(\.pattern))
-    let all = facts.meanings.prefix(Self.maxMeanings).map { meaning in
-      let says = wording.localized(meaning.says)
-      guard harmless.contains(meaning.pattern) else {
-        return words(WordingScope.means(count: meaning.count, says: says))
-      }
-      return words(WordingScope.meansNoHarm(count: meaning.count, says: says))
-    }.joined(separator: words.semicolon)
-    // A user who asks about shutdown lines did not expect the shutdown.
-    return facts.shutdown == nil ? .tooFew(meanings: all) : .stopped(meanings: all)
-  }
 }

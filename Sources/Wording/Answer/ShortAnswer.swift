@@ -98,6 +98,8 @@ package struct ShortAnswer {
   package let lateSync, heartbeats: RichText?
   /// The findings of the rules of `--only`, which replace the past events.
   package let askedFindings: AnswerSection
+  /// What the lines show, if the input is a short excerpt.
+  package let excerpt: AnswerSection
   /// The non-empty parts of the answer, the most important first.
   package var parts: [AnswerSection]
   /// In time order.
@@ -133,6 +135,7 @@ package struct ShortAnswer {
     lateSync = QuestionFlags(wording).lateSync
     heartbeats = QuestionFlags(wording).heartbeats
     askedFindings = AnswerSection(title: .findings, entries: builder.askedFindings())
+    excerpt = AnswerSection(title: .linesShow, entries: builder.excerptEntries())
     caveats = builder.unshown(verdict) + notes.skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),

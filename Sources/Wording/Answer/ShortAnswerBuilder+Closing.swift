@@ -4,9 +4,7 @@ extension ShortAnswerBuilder {
   func closing(isEndKnown: Bool) -> RichText? {
     if facts.input == .responses { return nil }
     if facts.input == .answers { return isQuiet ? nil : words(WordingRegistry.addLogs) }
-    if !facts.readings.isEmpty, hasNoFault {
-      return facts.readings.map { wording.localized($0) }.joined(separator: words.gap)
-    }
+    
     if isQuiet { return closingOfQuietLogs.map { words($0) } }
     guard facts.nodeProblems.isEmpty else { return closingOnNodeProblems(isEndKnown: isEndKnown) }
     if let doubt = doubtAboutErrors {
@@ -23,13 +21,15 @@ extension ShortAnswerBuilder {
     guard facts.input.hasRecords, !facts.inputProblems.contains(where: \.isRejection)
     else { return nil }
     let isUnderstood = !facts.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
-    if !isHistory, facts.shutdown == nil, !isUnderstood || !facts.meanings.isEmpty {
-      if facts.showsChange { return .changeShown }
+    // A user who asks about the lines of a shutdown did not expect it.
+    if facts.shutdown != nil, case .tooFewLines = AllClearCheck(facts) { return .stoppedFromOutside }
+    if !isHistory, facts.shutdown == nil, !isUnderstood || !facts.excerpt.isEmpty {
+      if facts.excerptShowsEvent { return nil }
       return facts.input.logs == .applications && isUnderstood ? .noFaultShown : .noErrorShown
     }
     // Users will see these lines in the logs and wonder about them.
     let harmless = facts.harmless.reduce(0) { $0 + $1.count }
-    guard harmless > 0, facts.meanings.isEmpty else { return nil }
+    guard harmless > 0, facts.excerpt.isEmpty else { return nil }
     return .harmlessLines(count: harmless)
   }
 

@@ -21,7 +21,7 @@ extension ShortAnswerBuilder {
   var hasNoFault: Bool {
     if isQuiet { return true }
     guard isAboutErrors, facts.nodeProblems.isEmpty else { return false }
-    let showsMore = facts.showsChange || !facts.readings.isEmpty
+    let showsMore = facts.excerpt.contains { $0.effect != .routine && !$0.isKnownError }
     return showsMore && problems.allSatisfy { $0.disposition == .harmless }
   }
 

@@ -78,6 +78,14 @@ package struct ShortAnswerBuilder {
     sentences.compactMap(\.self).joined(separator: words.gap)
   }
 
+  /// What the lines of an excerpt show; a filter asks for less than all of them.
+  func excerptEntries() -> [Entry] {
+    let hasDiagnosis = !hasNoFault
+    guard !facts.excerpt.isEmpty, facts.filters.isEmpty || !hasDiagnosis else { return [] }
+    let timeline = ExcerptTimeline(facts, hasDiagnosis: hasDiagnosis)
+    return ExcerptWording(wording: wording, timeline: timeline).entries
+  }
+
   /// The formatted time, or nil if it is unknown.
   package func time(_ at: Int64?) -> RichText? { clock.secondIfKnown(at) }
 

@@ -164,7 +164,7 @@ struct InputAppendix: SectionBuilder {
     let byCount = facts.harmless.sorted { $0.count > $1.count }
     let headings: [WordingHeading] = [.pattern, .count, .meaning]
     let table = wording.table(headings, of: byCount, limit: Self.harmlessKinds) { item in
-      [.code(item.pattern), "\(item.count)", wording.localized(item.says)]
+      [.code(item.pattern), "\(item.count)", wording.localized(item.definition.says.message)]
     }
     let lead = DocumentBlock.paragraph(words(WordingReport.whyHarmless))
     return wording.section(.harmless, level: 4, [lead] + table)

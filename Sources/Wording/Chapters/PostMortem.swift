@@ -29,7 +29,7 @@ package struct PostMortem {
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
     let opening = [.heading(title, level: 1), .paragraph(header)] + caveats + openTasks
-    let ending = askedFindings + risks + pastEvents
+    let ending = askedFindings + risks + (incidents.isEmpty ? excerpt + pastEvents : pastEvents + excerpt)
     var freeLines = Self.maxLines
     if !hasSeveralIncidents { freeLines -= MarkdownReport.lineCount(opening + ending) }
     // Below the open tasks, the table needs a heading of its own.
@@ -184,6 +184,15 @@ package struct PostMortem {
       .heading(words(WordingFlag.findings), level: 2), .list(shown.map { $0.listItem(wording) }),
     ]
       + wording.leftOut(entries.count - shown.count)
+  }
+
+  /// What the lines of an excerpt show.
+  package var excerpt: [DocumentBlock] {
+    let entries = answer.excerpt.entries
+    guard !entries.isEmpty else { return [] }
+    return [
+      .heading(words(WordingExcerpt.heading), level: 2), .list(entries.map { $0.listItem(wording) }),
+    ]
   }
 
   /// The risks that the members' answers show.

@@ -1,6 +1,6 @@
 import Primitives
 
-// What could not be read or checked, and what a few lines mean.
+// What could not be read or checked.
 extension Facts.InputProblem {
   package var message: Message { says.message }
 
@@ -53,25 +53,8 @@ extension Facts.UnevaluatedRule {
   }
 }
 
-extension Facts.PatternSummary {
-  /// The meaning of the lines, with their services, clients, members and list sizes.
-  package var says: Message {
-    func names(_ field: String) -> String? { values[field].map(abbreviated) }
-    let parts = [
-      names("service").map { WordingValue.service(names: $0) },
-      names("client").map { WordingValue.client(names: $0) },
-      names("peer").map { WordingValue.member(names: $0) },
-      names("size").map { $0 == "0" ? WordingValue.empty : WordingValue.size(sizes: $0) },
-    ].compactMap { $0?.message }
-    guard !parts.isEmpty else { return definition.says.message }
-    let list = parts.joined(separator: Bilingual(", ", "，"))
-    return WordingScope.withValues(says: definition.says, values: list).message
-  }
-}
 
 extension Facts {
-  /// The conclusions from the heartbeats and syncs in a few lines.
-  var readings: [Message] { traffic.flatMap { $0.sentences + $0.otherSeries }.map(\.message) }
 
   /// Why the answers to a `nacos://` source do not cover every member, for a check that found `lacksAnswers`.
   var missingAnswers: Message? {
@@ -81,42 +64,4 @@ extension Facts {
   }
 }
 
-extension TrafficSeries {
-  /// The subject, the rhythm, the other end, the consequence, and where to look next.
-  fileprivate var sentences: [WordingTraffic] {
-    let subject = InputText(subject)
-    let rhythm = rhythmText
-    let lastBeat = oldBeatAgeMs.map { WordingTraffic.oldBeat(age: RoundedDuration($0)) }
-    let ends: [WordingTraffic] = peers.isEmpty ? [] : [.otherEnd(peers: abbreviated(peers))]
-    return switch kind {
-    case .beat where peers.isEmpty: [.beat(rhythm: rhythm, subject: subject), .findSender]
-    case .beat: [.beat(rhythm: rhythm, subject: subject), .sender(peers: abbreviated(peers))]
-    case .restored: [.restored(rhythm: rhythm, subject: subject), .findSender]
-    case .unhealthy: [.unhealthy(rhythm: rhythm, subject: subject), lastBeat ?? .findBeats]
-    case .differs: [.differs(rhythm: rhythm, subject: subject)] + ends + [.findChange]
-    case .deleted: [.deleted(rhythm: rhythm, subject: subject), .findOwner]
-    case .received: [.received(rhythm: rhythm, subject: subject), .findOwner]
-    case .sent: [.sent(rhythm: rhythm, subject: subject)] + ends + [.findChange]
-    }
-  }
 
-  fileprivate var otherSeries: [WordingTraffic] {
-    otherSubjects.isEmpty ? [] : [.others(names: abbreviated(otherSubjects))]
-  }
-
-  private var rhythmText: WordingTraffic {
-    switch rhythm {
-    case .untimed: .untimed
-    case .once: .once
-    case .regular(let ms):
-      .regular(count: times.count, interval: RoundedDuration(atLeastOneSecond: ms))
-    case .irregular(let ms):
-      .irregular(count: times.count, longest: RoundedDuration(atLeastOneSecond: ms))
-    }
-  }
-}
-
-/// The first three names, and an ellipsis for any others.
-private func abbreviated(_ names: [String]) -> String {
-  (names.count > 3 ? names.prefix(3) + ["…"] : names[...]).joined(separator: ", ")
-}

@@ -155,7 +155,7 @@ struct PastedErrorTests {
     // A few lines without errors do not justify an all-clear.
     (
       "2024-01-02 10:00:01,123 INFO Client connection 10.0.3.44:8081#true disconnect, remove instances and subscribers",
-      "These lines say: a client is gone", "Nothing went wrong"
+      "a client is gone", "Nothing went wrong"
     ),
     // A 1.x instance that survives repeated removals.
     (
@@ -273,7 +273,7 @@ struct PastedErrorTests {
     // Lines without a fault are shown with their values.
     (
       "2024-05-01 12:00:00,100 INFO [PUSH-SUCC] 8ms, all delay time 534ms, SLA 535ms, Service{namespace='public', group='G', name='stock', ephemeral=true, revision=9}, originalSize=2, DataSize=2, target=10.0.0.6",
-      "service stock, list size 2", "raise the level"
+      "service stock; group G; list size 2", "raise the level"
     ),
     (
       (1...5).map {
@@ -302,17 +302,17 @@ struct PastedErrorTests {
     // An error is reported even next to matching, startup or harmless lines.
     (
       "shelf: cannot be opened\n2025-01-02 10:00:01,123 INFO Nacos Log files: /srv/logs",
-      "logged an error: shelf: cannot be opened", "These lines say"
+      "logged an error: shelf: cannot be opened", "too few to show"
     ),
     (
       "2025-01-02 10:00:01,123 INFO Nacos started successfully in stand alone mode. use embedded storage\nsh: 1: shelf: Permission denied",
-      "A file could not be used", "These lines say"
+      "A file could not be used", "too few to show"
     ),
     (
       "2025-01-02 10:00:01.123  WARN 1 --- [main] c.a.nacos.client.logging.NacosLogging : Load Logback Configuration of Nacos fail, message: Could not initialize Logback Nacos logging from classpath:nacos-logback.xml\n2025-01-02 10:00:01.523 ERROR 1 --- [main] c.shop.Boot : the shelf is upside down",
       "the shelf is upside down", "no certain fault"
     ),
-    ("ErrCode:500, ErrMsg:shelf is full", "An error was logged", "These lines say"),
+    ("ErrCode:500, ErrMsg:shelf is full", "An error was logged", "too few to show"),
     ("shelf: connection error: link went away", "nc -vz", "No Nacos server log"),
     (
       #"{"timestamp":"2025-01-02T10:00:01.123+08:00","status":500,"error":"Internal Server Error","message":"shelf is odd","path":"/nacos/v1/shelf"}"#,

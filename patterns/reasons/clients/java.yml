@@ -1,5 +1,19 @@
 # The Java client: failed requests, logins and listeners.
 patterns:
+  - id: reasons-about-applications.dubbo-category-unregistered
+    before: [reasons-about-applications.service-unregistered, reasons-java.api-status-404]
+    says: {en: 'Dubbo asks for rules that nobody has registered', zh: 'Dubbo 查询了没有人注册的规则'}
+    reason: '^.*code: ?404 msg: ?service not found: ?(?:[\w-]+@@)?(?:configurators|routers):'
+    trouble:
+      severity: notice
+      title: {en: 'Dubbo asks for configuration or routing rules, and there are none', zh: 'Dubbo 查询配置规则或路由规则，但并不存在这类规则'}
+      cause: {en: 'Dubbo 2.7 also subscribes to "configurators:" and "routers:", which no application registers. Servers up to 1.0 answer with 404.', zh: 'Dubbo 2.7 还会订阅 “configurators:” 和 “routers:”，而没有应用会注册它们；1.0 及更早的服务端会返回 404。'}
+      remedy: {en: 'Providers and calls are not affected. To end the message, upgrade Nacos and Dubbo.', zh: '不影响提供者和调用。如需消除该日志，请升级 Nacos 和 Dubbo。'}
+      see: https://github.com/apache/dubbo/issues/4423
+    source: {class: 'NamingProxy', versions: '<=1.0'}
+    samples:
+      - line: 'failed to req API:http://nacos:8848/nacos/v1/ns/instance/list. code:404 msg: service not found: DEFAULT_GROUP@@configurators:com.shop.StockService::'
+      - line: 'failed to req API:http://nacos:8848/nacos/v1/ns/instance/list. code:404 msg: service not found: routers:com.shop.StockService:1.0.0'
   - id: reasons-about-applications.service-unregistered
     before: [reasons-java.api-status-404, reasons-usual-wire.zipkin-as-service]
     says: {en: 'nobody has registered the service that the client asks for', zh: '客户端查询的服务没有注册'}

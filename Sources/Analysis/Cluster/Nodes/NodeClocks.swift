@@ -56,7 +56,7 @@ package final class NodeClocks {
   }
 
   /// Converts a local time from a log that is not part of the timeline, as the timeline converts those of events.
-  func times(ofLocal local: Int64, zoneMinutes: Int, on node: NodeID) -> (
+  package func times(ofLocal local: Int64, zoneMinutes: Int, on node: NodeID) -> (
     written: Instant, at: Instant
   ) {
     let zone = zoneMilliseconds[Int(node.rawValue)]

@@ -1,3 +1,5 @@
+package import Primitives
+
 extension InputText {
   private static let logWords: Set<Substring> = ["log", "logs", "logfiles"]
   private static let usualFolders: Set<String> = [

@@ -1,0 +1,101 @@
+import Analysis
+import Explaining
+import Primitives
+
+/// What a few lines show: their series in time order, and what follows from reading them together.
+package struct ExcerptTimeline {
+  /// A conclusion from two lines about one instance.
+  package enum Relation: Equatable {
+    /// The instance expired this long after a heartbeat, which is too soon.
+    case expiredDespiteHeartbeat(afterMs: Int64)
+    case heartbeatAfterRemoval(afterMs: Int64)
+    case returned(afterMs: Int64)
+
+    var isContradiction: Bool { if case .expiredDespiteHeartbeat = self { true } else { false } }
+  }
+
+  /// Beyond this number of rows, the lines of one pattern share a row whatever their subject.
+  private static let maxSeparateRows = 6
+  /// The number of consequences, and of relations, that are explained.
+  private static let maxExplained = 2
+  /// `preserved.heart.beat.timeout` by default.
+  private static let beatTimeoutMs: Int64 = 15_000
+
+  package private(set) var rows: [LineSeries] = []
+  /// The indices of the rows whose consequence is worth saying.
+  package private(set) var explained: Set<Int> = []
+  /// False if a fault of a node or a wrong listing explains more than the lines by themselves.
+  package let explainsLines: Bool
+  package private(set) var relations: [(address: String, relation: Relation)] = []
+
+  /// Beside a diagnosis, only lines about the registry that add a value or a change are shown, and errors are not explained twice.
+  package init(_ facts: Facts, hasDiagnosis: Bool) {
+    explainsLines = facts.nodeProblems.isEmpty && facts.wrongListings.isEmpty
+    let all = facts.excerpt.filter { series in
+      let saysSomething = series.effect != .routine || !series.values.values.isEmpty
+      return !hasDiagnosis || series.isAboutRegistry && saysSomething
+    }
+    rows = Self.rows(of: all)
+    guard explainsLines else { return }
+    let reportsErrors = facts.findings.contains(where: \.isLoggedError)
+    let candidates = rows.indices.filter {
+      rows[$0].consequence != nil && !(reportsErrors && rows[$0].isKnownError)
+    }
+    let ranked = candidates.sorted { (rows[$0].effect, $0) < (rows[$1].effect, $1) }
+    let kinds = ranked.grouped { rows[$0].consequence?.name }.compactMap { alike in
+      alike.max { rows[$0].times.count < rows[$1].times.count }
+    }
+    explained = Set(kinds.prefix(Self.maxExplained))
+    
+    let related = all.flatMap { $0.values[.address] }.distinct.compactMap { address in
+      Self.relation(all.filter { $0.values[.address].contains(address) }).map { (address, $0) }
+    }
+    relations = Array(related.prioritizing(\.1.isContradiction).prefix(Self.maxExplained))
+  }
+
+  private static func rows(of all: [LineSeries]) -> [LineSeries] {
+    var rows = all
+    if all.count > maxSeparateRows {
+      rows = all.grouped { [$0.pattern.id, $0.consequence?.name] }.map { alike in
+        alike.dropFirst().reduce(into: alike[0]) { $0.merge($1) }
+      }
+    }
+    return rows.sorted(on: { $0.times.first ?? .max }, by: <)
+  }
+
+  /// The most telling relation between the lines about one address.
+  private static func relation(_ all: [LineSeries]) -> Relation? {
+    var found: [Relation] = []
+    for end in all where [.expiry, .removal].contains(end.effect) {
+      let others = all.filter { $0.mayShareService(with: end) }
+      let beats = others.filter { $0.effect == .heartbeat }.flatMap(\.times)
+      let additions = others.filter { $0.effect == .addition }.flatMap(\.times)
+      let timeout = end.oldBeatAgeMs ?? min(end.beatAgeMs ?? beatTimeoutMs, beatTimeoutMs)
+      for time in end.times {
+        // An access log has whole seconds, and a heartbeat may cross the check.
+        let earlier = beats.map { time - $0 }.filter { $0 >= Tolerance.sameMoment }.min()
+        if end.effect == .expiry, let earlier, earlier + Tolerance.sameMoment < timeout {
+          return .expiredDespiteHeartbeat(afterMs: earlier)
+        }
+        if let later = additions.filter({ $0 > time }).min() {
+          found.append(.returned(afterMs: later - time))
+        } else if let later = beats.filter({ $0 > time }).min() {
+          found.append(.heartbeatAfterRemoval(afterMs: later - time))
+        }
+      }
+    }
+    return found.first
+  }
+}
+
+extension LineSeries {
+  fileprivate func mayShareService(with other: LineSeries) -> Bool {
+    let (own, others) = (values[.service], other.values[.service])
+    return own.isEmpty || others.isEmpty || own.contains(where: others.contains)
+  }
+}
+
+extension Facts {
+  /// True if the input is a few lines, some of which tell of a list, a member or a failure.
+  package var excerptShowsEvent: Bool { excerpt.contains { $0.effect != .routine } }
+}
