@@ -71,7 +71,8 @@ class Command:
             words, stdin = words[:-1], (self.folder / words[-1][1:]).read_bytes()
         if self.is_analysis:
             arguments = words[1:] if words[:1] == ["analyze"] else words
-            words = ["analyze", "--format", report_format, "--lang", "en", *options, *arguments]
+            language = [] if "--lang" in arguments else ["--lang", "en"]
+            words = ["analyze", "--format", report_format, *language, *options, *arguments]
         done = subprocess.run(
             [self.tool, *words],
             cwd=self.folder,
