@@ -507,12 +507,8 @@ WordingList:
   zeroWeight:
     en: '{instances} {instances|has|have} weight 0, so Nacos clients do not select {instances|it|them}.'
     zh: '{instances} 的权重为 0，不会被 Nacos 客户端选中。'
-  persistent:
-    en: '{instances} {instances|is|are} persistent, and {instances|stays|stay} registered even if the application dies.'
-    zh: '{instances} 是持久化实例，即使应用已退出也会保持注册。'
-  inCluster:
-    en: '{instances} {instances|is|are} in the Nacos cluster {cluster}, which consumers that ask for another cluster do not see.'
-    zh: '{instances} 位于 Nacos 集群 {cluster}，只查询其他集群的消费者看不到。'
+  persistent: {en: '{instances} {instances|is|are} persistent, so {instances|it outlives its|they outlive their} application.', zh: '{instances} 是持久化实例，即使应用已退出也会保持注册。'}
+  inCluster: {en: '{instances} {instances|is|are} in the Nacos cluster {cluster}, which consumers must accept.', zh: '{instances} 位于 Nacos 集群 {cluster}，只查询其他集群的消费者看不到。'}
   inNamespace:
     en: 'The service is in the namespace {namespace}, which providers and consumers must both name.'
     zh: '该服务属于命名空间 {namespace}，提供者和消费者都必须指定它。'

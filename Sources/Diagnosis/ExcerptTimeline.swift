@@ -36,17 +36,22 @@ package struct ExcerptTimeline {
       return !hasDiagnosis || series.isAboutRegistry && saysSomething
     }
     rows = Self.rows(of: all)
+    let operated = Set(facts.operations.compactMap(\.subject.address))
+    for (index, row) in rows.enumerated() where row.isWrite {
+      rows[index].isOperation = row.values[.address].contains { operated.contains(InputText($0)) }
+    }
     guard explainsLines else { return }
     let reportsErrors = facts.findings.contains(where: \.isLoggedError)
     let candidates = rows.indices.filter {
-      rows[$0].consequence != nil && !(reportsErrors && rows[$0].isKnownError)
+      let isReported = rows[$0].isOperation || reportsErrors && rows[$0].isKnownError
+      return rows[$0].consequence != nil && !isReported
     }
     let ranked = candidates.sorted { (rows[$0].effect, $0) < (rows[$1].effect, $1) }
     let kinds = ranked.grouped { rows[$0].consequence?.name }.compactMap { alike in
       alike.max { rows[$0].times.count < rows[$1].times.count }
     }
     explained = Set(kinds.prefix(Self.maxExplained))
-    
+
     let related = all.flatMap { $0.values[.address] }.distinct.compactMap { address in
       Self.relation(all.filter { $0.values[.address].contains(address) }).map { (address, $0) }
     }
@@ -89,6 +94,10 @@ package struct ExcerptTimeline {
 }
 
 extension LineSeries {
+  fileprivate var isWrite: Bool {
+    [EventKind.update, .deregister].contains { $0.rawValue == pattern.event }
+  }
+
   fileprivate func mayShareService(with other: LineSeries) -> Bool {
     let (own, others) = (values[.service], other.values[.service])
     return own.isEmpty || others.isEmpty || own.contains(where: others.contains)

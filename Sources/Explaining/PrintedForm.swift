@@ -34,7 +34,9 @@ enum PrintedForm {
     form(#"([\w.-]+:\d+):unknown(?::[\w-]+?)?_([\d.]+)_(true|false)_"#) {
       let isWeightless = $0[2].flatMap { Double($0) } == 0
       return [
-        .address(address($0[1]), (isWeightless ? [.zeroWeight] : []) + ($0[3] == "false" ? [.unhealthy] : []))
+        .address(
+          address($0[1]),
+          (isWeightless ? [.zeroWeight] : []) + ($0[3] == "false" ? [.unhealthy] : []))
       ]
     },
     form(#"HTTP_CLIENT@@[\w-]+"#) { [.address(address($0[0]))] },

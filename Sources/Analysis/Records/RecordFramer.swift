@@ -163,7 +163,9 @@ package struct RecordFramer: ~Copyable, Sendable {
 
   private mutating func flushCounts() {
     // Filler newlines are subtracted in advance, so the separator count alone may be non-zero.
-    if counts.bytes != 0 || counts.records != 0 || counts.lines != 0 || counts.separatorBytes != 0 || counts.fillerBytes != 0 {
+    if counts.bytes != 0 || counts.records != 0 || counts.lines != 0 || counts.separatorBytes != 0
+      || counts.fillerBytes != 0
+    {
       coverage.add(counts, file: file)
     }
     counts = ReadStatistics.Counts()

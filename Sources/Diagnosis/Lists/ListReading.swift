@@ -68,7 +68,7 @@ package struct ListReading: Sendable {
     callableCount = callable[0].count
     obstacles = found.filter(\.obstacle.blocksCalls) + found.filter { !$0.obstacle.blocksCalls }
     isPartial = latest.allSatisfy(\.isPartial)
-    }
+  }
 
   /// Reads the instance that a pasted request registers or changes.
   init(_ write: InstanceRequest, of subject: Facts.Subject) {

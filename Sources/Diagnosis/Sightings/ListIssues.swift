@@ -100,7 +100,9 @@ struct ListIssues {
     let mayReturn = isDelete && write["ephemeral"] != "false"
     return Issue(
       kind: .unconfirmed, subject: subject,
-      observation: .unconfirmedWrite(isAnswered: write.isAnswered, mayReturn: mayReturn, written: isDelete ? nil : ListReading(write, of: subject)),
+      observation: .unconfirmedWrite(
+        isAnswered: write.isAnswered, mayReturn: mayReturn,
+        written: isDelete ? nil : ListReading(write, of: subject)),
       repair: .own(Remedy(step: mayReturn ? .stopOrDisable : .compareLists)),
       request: .list(ListRequest(subject, addresses: [InputText(write.host)], api: reader.api)))
   }

@@ -163,7 +163,8 @@ package struct ShortAnswerText {
     let shown = limits.shown(of: part)
     guard !shown.isEmpty else { return part.hasTasks ? omissionNote(part.entries.count) : [] }
     let tone: SemanticColor? = part.title == .leftToDo ? .trouble : .warning
-    let title = RichText.toned(.strong(words(part.title)), [.happened, .linesShow].contains(part.title) ? nil : tone)
+    let title = RichText.toned(
+      .strong(words(part.title)), [.happened, .linesShow].contains(part.title) ? nil : tone)
     var lines = limits.gap + [writer.line(title)]
     let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }
     let widest = width(of: times)

@@ -24,10 +24,12 @@ struct ExcerptReader {
     let refs = source.coverage.files.filter { $0.counts.bytes <= Self.maxBytes }.map {
       // The last line terminator may not be in the file.
       RecordRef(
-        source: source.id, file: $0.file, offset: 0, length: UInt32(max(0, $0.counts.bytes + $0.counts.fillerBytes - 1)),
+        source: source.id, file: $0.file, offset: 0,
+        length: UInt32(max(0, $0.counts.bytes + $0.counts.fillerBytes - 1)),
         line: 1)
     }
-    var explainer = Explainer(plan, log: source.kind.isServerLog ? source.kind : .unknown, hint: source.kind)
+    var explainer = Explainer(
+      plan, log: source.kind.isServerLog ? source.kind : .unknown, hint: source.kind)
     for case let bytes? in texts.texts(refs) {
       explainer.consume(bytes) { record($0, on: source.node, named: node) }
       explainer.finish { record($0, on: source.node, named: node) }
@@ -68,7 +70,9 @@ struct ExcerptReader {
     guard !SyntheticTime.holds(local) else { return all[index].add(times: [local]) }
     let hasZone = explanation.zoneMinutes != Record.noZone
     let zone = hasZone ? Int(explanation.zoneMinutes) : clocks.zoneMinutes(of: node)
-    all[index].add(times: [clocks.times(ofLocal: local, zoneMinutes: zone, on: node).at.milliseconds])
+    all[index].add(times: [
+      clocks.times(ofLocal: local, zoneMinutes: zone, on: node).at.milliseconds
+    ])
     if let beat = values.lastBeat { all[index].beatAgeMs = NodeClocks.leastAge(local - beat) }
   }
 }

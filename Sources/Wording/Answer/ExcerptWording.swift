@@ -9,11 +9,15 @@ struct ExcerptWording {
   private var facts: Facts { wording.facts }
 
   var entries: [ShortAnswer.Entry] {
+    var said: [RichText] = []
     let rows = timeline.rows.enumerated().map { index, series in
-      let notes =
+      let all =
         (timeline.explained.contains(index) ? consequence(of: series) : [])
         + (timeline.explainsLines ? states(of: series) : [])
-      let explanation = notes.isEmpty ? [] : [Statement(.explanation, notes.joined(separator: words.gap))]
+      let notes = all.filter { !said.contains($0) }
+      said += notes
+      let explanation =
+        notes.isEmpty ? [] : [Statement(.explanation, notes.joined(separator: words.gap))]
       return ShortAnswer.Entry(
         at: series.times.first ?? 0, time: wording.clock.secondIfKnown(series.times.first),
         statements: [Statement(.harm, row(series))] + explanation,
@@ -31,9 +35,11 @@ struct ExcerptWording {
     var text = wording.localized(series.pattern.says.message)
     let values = values(of: series).map { words($0) }
     if !values.isEmpty {
-      text = words(WordingExcerpt.withValues(says: text, values: values.joined(separator: words.semicolon)))
+      text = words(
+        WordingExcerpt.withValues(says: text, values: values.joined(separator: words.semicolon)))
     }
-    let remarks = [rhythm(of: series), series.pattern.isHarmless ? .harmless : nil].compactMap(\.self)
+    let remarks = [rhythm(of: series), series.pattern.isHarmless ? .harmless : nil].compactMap(
+      \.self)
     if !remarks.isEmpty {
       let list = remarks.map { words($0) }.joined(separator: words.semicolon)
       text = words(WordingExcerpt.withRemarks(remarks: list, text: text))
@@ -44,7 +50,7 @@ struct ExcerptWording {
   private func values(of series: LineSeries) -> [WordingExcerpt] {
     let named = LineValues.Role.allCases.compactMap { role -> WordingExcerpt? in
       let texts = series.values[role]
-      guard !texts.isEmpty else { return nil }
+      guard !texts.isEmpty, role != .outcome || !series.isOperation else { return nil }
       let names = NameList(texts.map { InputText($0) })
       return switch role {
       case .address, .outcome: .plain(names: names)
@@ -58,7 +64,9 @@ struct ExcerptWording {
       case .sender: .sender(names: names)
       }
     }
-    return named + (facts.nodes.count > 1 && !series.nodes.isEmpty ? [.loggedBy(names: NameList(series.nodes))] : [])
+    return named
+      + (facts.nodes.count > 1 && !series.nodes.isEmpty
+        ? [.loggedBy(names: NameList(series.nodes))] : [])
   }
 
   private func rhythm(of series: LineSeries) -> WordingExcerpt? {
@@ -87,7 +95,7 @@ struct ExcerptWording {
 
   /// Whatever in the lines would explain missing calls.
   private func states(of series: LineSeries) -> [RichText] {
-    guard series.showsStates else { return [] }
+    guard series.showsStates, !series.isOperation else { return [] }
     var sentences = LineValues.State.allCases.compactMap { state in
       series.values.states[state].flatMap {
         ListReading.sentence(on: .init(state), of: $0.map { InputText($0) })

@@ -4,7 +4,7 @@ extension ShortAnswerBuilder {
   func closing(isEndKnown: Bool) -> RichText? {
     if facts.input == .responses { return nil }
     if facts.input == .answers { return isQuiet ? nil : words(WordingRegistry.addLogs) }
-    
+
     if isQuiet { return closingOfQuietLogs.map { words($0) } }
     guard facts.nodeProblems.isEmpty else { return closingOnNodeProblems(isEndKnown: isEndKnown) }
     if let doubt = doubtAboutErrors {
@@ -22,7 +22,9 @@ extension ShortAnswerBuilder {
     else { return nil }
     let isUnderstood = !facts.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
     // A user who asks about the lines of a shutdown did not expect it.
-    if facts.shutdown != nil, case .tooFewLines = AllClearCheck(facts) { return .stoppedFromOutside }
+    if facts.shutdown != nil, case .tooFewLines = AllClearCheck(facts) {
+      return .stoppedFromOutside
+    }
     if !isHistory, facts.shutdown == nil, !isUnderstood || !facts.excerpt.isEmpty {
       if facts.excerptShowsEvent { return nil }
       return facts.input.logs == .applications && isUnderstood ? .noFaultShown : .noErrorShown

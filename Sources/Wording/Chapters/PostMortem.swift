@@ -29,7 +29,8 @@ package struct PostMortem {
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
     let opening = [.heading(title, level: 1), .paragraph(header)] + caveats + openTasks
-    let ending = askedFindings + risks + (incidents.isEmpty ? excerpt + pastEvents : pastEvents + excerpt)
+    let ending =
+      askedFindings + risks + (incidents.isEmpty ? excerpt + pastEvents : pastEvents + excerpt)
     var freeLines = Self.maxLines
     if !hasSeveralIncidents { freeLines -= MarkdownReport.lineCount(opening + ending) }
     // Below the open tasks, the table needs a heading of its own.
@@ -191,7 +192,8 @@ package struct PostMortem {
     let entries = answer.excerpt.entries
     guard !entries.isEmpty else { return [] }
     return [
-      .heading(words(WordingExcerpt.heading), level: 2), .list(entries.map { $0.listItem(wording) }),
+      .heading(words(WordingExcerpt.heading), level: 2),
+      .list(entries.map { $0.listItem(wording) }),
     ]
   }
 

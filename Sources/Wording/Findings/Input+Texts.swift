@@ -53,7 +53,6 @@ extension Facts.UnevaluatedRule {
   }
 }
 
-
 extension Facts {
 
   /// Why the answers to a `nacos://` source do not cover every member, for a check that found `lacksAnswers`.
@@ -63,5 +62,3 @@ extension Facts {
     return WordingRegistry.noAnswer(names: NameList(registry.silentNodes)).message
   }
 }
-
-

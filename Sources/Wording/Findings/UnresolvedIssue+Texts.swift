@@ -20,7 +20,8 @@ extension Facts.UnresolvedIssue {
     case .unconfirmedWrite(let isAnswered, mayReturn: true, _):
       WordingList.deleteAccepted(answer: Self.answer(isAnswered), subject: instance)
     case .unconfirmedWrite(let isAnswered, mayReturn: false, let written):
-      ([WordingList.writeAccepted(answer: Self.answer(isAnswered), subject: instance).message] + (written?.reasons ?? [])).paragraph
+      ([WordingList.writeAccepted(answer: Self.answer(isAnswered), subject: instance).message]
+        + (written?.reasons ?? [])).paragraph
     case .answers(let difference): difference.title
     case .stored: Message()
     }

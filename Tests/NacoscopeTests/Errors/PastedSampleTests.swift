@@ -11,7 +11,8 @@ struct PastedSampleTests {
     .protocolDistro, .remotePush,
   ]
   private static let patterns = Analysis.patterns.patterns.definitions.filter {
-    $0.logs.contains(where: logs.contains) && logs.map(\.name).contains(String($0.id.prefix { $0 != "." }))
+    $0.logs.contains(where: logs.contains)
+      && logs.map(\.name).contains(String($0.id.prefix { $0 != "." }))
   }
   /// The events of a start or a stop, which change no list.
   private static let routineEvents = ["naming-starting", "node-starting", "node-stopping"]
@@ -28,7 +29,7 @@ struct PastedSampleTests {
   private static func line(_ sample: String, of pattern: PatternDefinition, second: Int) -> String {
     let time = String(format: "10:%02d:%02d", second / 60, second % 60)
     if pattern.logs.contains(.access) {
-      return sample.replacing(/:\d\d:\d\d:\d\d /, with: ":\(time) ", maxReplacements: 1)
+      return sample.replacing(#/:\d\d:\d\d:\d\d /#, with: ":\(time) ", maxReplacements: 1)
     }
     return "2024-05-01 \(time),100 \(pattern.level.isEmpty ? "INFO" : pattern.level) \(sample)"
   }
@@ -38,7 +39,9 @@ struct PastedSampleTests {
     let line = String(sample.prefix { $0 != "\n" })
     let text = (line.removingPercentEncoding ?? line).replacing(/[A-Za-z](?:\/|:v)[\d.]+/, with: "")
     return text.matches(of: /\d+\.\d+\.\d+\.\d+/).map { String($0.0) }
-      + text.matches(of: /(?:GROUP@@|(?:name='|serviceName=)(?!\w+@@))([\w-]+)/).map { String($0.1) }
+      + text.matches(of: /(?:GROUP@@|(?:name='|serviceName=)(?!\w+@@))([\w-]+)/).map {
+        String($0.1)
+      }
   }
 
   @Test("Every sample, once and as twenty lines over two minutes", arguments: patterns.map(\.id))
@@ -48,7 +51,8 @@ struct PastedSampleTests {
     let isEvent = pattern.event.map { !Self.routineEvents.contains($0) } == true
     for sample in pattern.samples.map(\.line) {
       for count in [1, 20] {
-        let answer = try Self.answer((0..<count).map { Self.line(sample, of: pattern, second: 6 * $0) })
+        let answer = try Self.answer(
+          (0..<count).map { Self.line(sample, of: pattern, second: 6 * $0) })
         #expect(Self.values(in: sample).filter { !answer.contains($0) } == [], "\(answer)")
         if isFailure || isEvent { #expect(!answer.contains("raise the level"), "\(answer)") }
       }
@@ -65,7 +69,8 @@ struct PastedSampleTests {
   func lasting() throws {
     let line = "INFO sync checksum task already in process with 10.9.0.2:8848"
     let once = try Self.answer(["2024-05-01 10:00:00,100 \(line)"])
-    let minute = try Self.answer((0..<12).map { "2024-05-01 10:00:\(String(format: "%02d", 5 * $0)),100 \(line)" })
+    let minute = try Self.answer(
+      (0..<12).map { "2024-05-01 10:00:\(String(format: "%02d", 5 * $0)),100 \(line)" })
     #expect(once.contains("routine") && !minute.contains("routine"), "\(once)\n\(minute)")
     #expect(minute.contains("12 times, every 5 s") && minute.contains("not repaired"), "\(minute)")
   }

@@ -27,6 +27,8 @@ package struct LineSeries: Sendable {
   package var isAboutRegistry = false
   /// True if a pattern gives the cause and the remedy, which a finding then states.
   package var isKnownError = false
+  /// True for a request that the answer describes as an operation, with its outcome.
+  package var isOperation = false
   /// The nodes that logged the lines.
   package var nodes: [InputText] = []
 
@@ -49,11 +51,12 @@ package struct LineSeries: Sendable {
     nodes = (nodes + other.nodes).distinct
   }
 
-  /// A line without a known consequence is a failure if its pattern says so, and a change if it gives an event.
+  /// A line without a known consequence is a failure if its pattern says so, and a change if it is about a list.
   package var effect: Consequence.Effect {
     if let consequence { return consequence.effect }
     if pattern.declaredError != nil, !pattern.isHarmless { return .failure }
-    return isAboutRegistry && pattern.event != nil ? .change : .routine
+    let isAboutList = isAboutRegistry || !values[.service].isEmpty
+    return isAboutList && pattern.event != nil || !values.states.isEmpty ? .change : .routine
   }
 
   package var goesOn: Bool {
@@ -69,7 +72,8 @@ package struct LineSeries: Sendable {
 
   /// True for a request in a namespace, group or cluster that callers do not use unless they are told to.
   package var isRequestOutsideDefaults: Bool {
-    pattern.logs.contains(.access) && [.namespace, .group, .cluster].contains { !values[$0].isEmpty }
+    pattern.logs.contains(.access)
+      && [.namespace, .group, .cluster].contains { !values[$0].isEmpty }
   }
 
   package var rhythm: Rhythm {
