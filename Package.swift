@@ -181,7 +181,7 @@ let package = Package(
       "OutputsTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
-        "EmbeddedPatterns", "JSON", "Outputs",
+        "EmbeddedPatterns", "Explaining", "JSON", "Outputs",
       ] + wording),
     tests(
       "ArgumentsTests",

@@ -881,7 +881,7 @@ raft-pre-vote:
     en: 'Without a leader, offlines and persistent instances cannot be changed. That is normal only until a majority of the members runs.'
     zh: '没有 leader 时无法修改上下线状态和持久实例。只有在多数成员启动之前，这才是正常的。'
   decides:
-    en: 'alipay-jraft.log of each node shows whether a leader was elected once all members were up.'
+    en: 'Each node''s alipay-jraft.log shows whether a leader was elected once all members were up.'
     zh: '各节点的 alipay-jraft.log 可以看出全部成员启动后是否选出了 leader。'
 raft-pre-vote-ignored:
   proves: raft-pre-vote
@@ -1004,7 +1004,7 @@ upgrade-pending:
     en: 'The node still works as 1.x and refuses gRPC clients. If that lasts for minutes, a member is down, old or not ready.'
     zh: '节点仍以 1.x 方式工作并拒绝 gRPC 客户端。若持续数分钟，说明有成员停机、版本过旧或未就绪。'
   decides:
-    en: 'GET /nacos/v1/core/cluster/nodes shows version and readyToUpgrade for each member.'
+    en: 'GET /nacos/v1/core/cluster/nodes returns version and readyToUpgrade for each member.'
     zh: 'GET /nacos/v1/core/cluster/nodes 显示各成员的 version 和 readyToUpgrade。'
 upgraded-to-v2:
   proves: {en: 'from now on this node works in 2.x mode, which keeps offline states', zh: '从此刻起本节点运行 2.x 内核，会记住下线状态'}
@@ -1222,7 +1222,7 @@ check-broken:
     en: 'The result of one check may be late or missing. That says nothing about the instance itself.'
     zh: '某次检查的结果可能延迟或缺失，这不能说明实例本身的状况。'
   repeats:
-    en: 'The health that the node shows may be out of date, so a dead instance can still get calls.'
+    en: 'The health that the node lists may be out of date, so a dead instance can still get calls.'
     zh: '节点显示的健康状态可能已过时，失效实例可能仍被调用。'
   decides:
     en: 'Read the stack trace below the line, if it has one, and check the CPU and GC log of this node.'
@@ -1237,7 +1237,7 @@ checksum-skipped:
     en: 'Lists from that peer are not repaired, so a missed change stays missing, and the nodes can list different instances.'
     zh: '来自对方的列表得不到修复，漏掉的变更会一直缺失，各节点的实例列表可能不同。'
   decides:
-    en: 'Compare the instances of a service on both nodes. A thread dump (jstack) of this node shows whether onReceiveChecksums is stuck.'
+    en: 'Compare the instances of a service on both nodes. This node''s thread dump (jstack) shows whether onReceiveChecksums is stuck.'
     zh: '比较两个节点上同一服务的实例。本节点的线程转储（jstack）可显示 onReceiveChecksums 是否卡住。'
   patterns: [naming-distro.checksum-busy]
 sync-broken:

@@ -18,8 +18,6 @@ package struct ExcerptTimeline {
   private static let maxSeparateRows = 6
   /// The number of consequences, and of relations, that are explained.
   private static let maxExplained = 2
-  /// `preserved.heart.beat.timeout` by default.
-  private static let beatTimeoutMs: Int64 = 15_000
 
   package private(set) var rows: [LineSeries] = []
   /// The indices of the rows whose consequence is worth saying.
@@ -38,7 +36,10 @@ package struct ExcerptTimeline {
     rows = Self.rows(of: all)
     let operated = Set(facts.operations.compactMap(\.subject.address))
     for (index, row) in rows.enumerated() where row.isWrite {
-      rows[index].isOperation = row.values[.address].contains { operated.contains(InputText($0)) }
+      let addresses = row.values[.address].map { InputText($0) }
+      // The line of a console click names no instance.
+      rows[index].isOperation =
+        addresses.isEmpty ? !facts.operations.isEmpty : !operated.isDisjoint(with: addresses)
     }
     guard explainsLines else { return }
     let reportsErrors = facts.findings.contains(where: \.isLoggedError)
@@ -75,7 +76,8 @@ package struct ExcerptTimeline {
       let others = all.filter { $0.mayShareService(with: end) }
       let beats = others.filter { $0.effect == .heartbeat }.flatMap(\.times)
       let additions = others.filter { $0.effect == .addition }.flatMap(\.times)
-      let timeout = end.oldBeatAgeMs ?? min(end.beatAgeMs ?? beatTimeoutMs, beatTimeoutMs)
+      let timeout =
+        end.oldBeatAgeMs ?? min(end.beatAgeMs ?? NacosTiming.beatTimeout, NacosTiming.beatTimeout)
       for time in end.times {
         // An access log has whole seconds, and a heartbeat may cross the check.
         let earlier = beats.map { time - $0 }.filter { $0 >= Tolerance.sameMoment }.min()

@@ -774,7 +774,7 @@ decides: Bilingual("Check that more than half of the members run and reach each 
       return Consequence(name, .change,
 once: Bilingual("That is normal at a start, until a majority of the members runs.", "启动时在多数成员运行之前，这是正常现象。"),
 repeats: Bilingual("Without a leader, offlines and persistent instances cannot be changed. That is normal only until a majority of the members runs.", "没有 leader 时无法修改上下线状态和持久实例。只有在多数成员启动之前，这才是正常的。"),
-decides: Bilingual("alipay-jraft.log of each node shows whether a leader was elected once all members were up.", "各节点的 alipay-jraft.log 可以看出全部成员启动后是否选出了 leader。"))
+decides: Bilingual("Each node's alipay-jraft.log shows whether a leader was elected once all members were up.", "各节点的 alipay-jraft.log 可以看出全部成员启动后是否选出了 leader。"))
     case "raft-rpc-failed":
       return Consequence(name, .change,
 once: Bilingual("That is normal while the other member has not started yet, or restarts.", "对方成员尚未启动或正在重启时，这是正常现象。"),
@@ -804,12 +804,12 @@ decides: Bilingual("nacos.log shows whether a start failed just before. Otherwis
       return Consequence(name, .change,
 once: Bilingual("That is normal in the first minute after a start of 2.0. Until it ends, gRPC clients are refused.", "2.0 启动后的第一分钟内属正常。结束之前 gRPC 客户端会被拒绝。"),
 repeats: Bilingual("The node still works as 1.x and refuses gRPC clients. If that lasts for minutes, a member is down, old or not ready.", "节点仍以 1.x 方式工作并拒绝 gRPC 客户端。若持续数分钟，说明有成员停机、版本过旧或未就绪。"),
-decides: Bilingual("GET /nacos/v1/core/cluster/nodes shows version and readyToUpgrade for each member.", "GET /nacos/v1/core/cluster/nodes 显示各成员的 version 和 readyToUpgrade。"))
+decides: Bilingual("GET /nacos/v1/core/cluster/nodes returns version and readyToUpgrade for each member.", "GET /nacos/v1/core/cluster/nodes 显示各成员的 version 和 readyToUpgrade。"))
     case "upgraded-to-v2":
       return Consequence(name, .change,
 once: Bilingual("The node accepts gRPC clients from now on.", "节点从此接受 gRPC 客户端。"),
 repeats: Bilingual("The node switches again and again, so it restarts or falls back to 1.x in between.", "节点反复切换，说明其间重启过或退回了 1.x。"),
-decides: Bilingual("GET /nacos/v1/core/cluster/nodes shows version and readyToUpgrade for each member.", "GET /nacos/v1/core/cluster/nodes 显示各成员的 version 和 readyToUpgrade。"))
+decides: Bilingual("GET /nacos/v1/core/cluster/nodes returns version and readyToUpgrade for each member.", "GET /nacos/v1/core/cluster/nodes 显示各成员的 version 和 readyToUpgrade。"))
     case "copy-failed":
       return Consequence(name, .failure,
 once: Bilingual("A change may be missing from a list until the next change or verification repairs it.", "列表可能缺少某次变更，直到下一次变更或校验将其修复。"),
@@ -883,13 +883,13 @@ decides: Bilingual("Ask every node for the instances of the service, and compare
     case "check-broken":
       return Consequence(name, .failure,
 once: Bilingual("The result of one check may be late or missing. That says nothing about the instance itself.", "某次检查的结果可能延迟或缺失，这不能说明实例本身的状况。"),
-repeats: Bilingual("The health that the node shows may be out of date, so a dead instance can still get calls.", "节点显示的健康状态可能已过时，失效实例可能仍被调用。"),
+repeats: Bilingual("The health that the node lists may be out of date, so a dead instance can still get calls.", "节点显示的健康状态可能已过时，失效实例可能仍被调用。"),
 decides: Bilingual("Read the stack trace below the line, if it has one, and check the CPU and GC log of this node.", "如有堆栈请先查看，并检查本节点的 CPU 和 GC 日志。"))
     case "checksum-skipped":
       return Consequence(name, .failure,
 once: Bilingual("One skipped round is routine: the next follows in 5 s.", "跳过一轮属例行情况：5 秒后进行下一轮。"),
 repeats: Bilingual("Lists from that peer are not repaired, so a missed change stays missing, and the nodes can list different instances.", "来自对方的列表得不到修复，漏掉的变更会一直缺失，各节点的实例列表可能不同。"),
-decides: Bilingual("Compare the instances of a service on both nodes. A thread dump (jstack) of this node shows whether onReceiveChecksums is stuck.", "比较两个节点上同一服务的实例。本节点的线程转储（jstack）可显示 onReceiveChecksums 是否卡住。"))
+decides: Bilingual("Compare the instances of a service on both nodes. This node's thread dump (jstack) shows whether onReceiveChecksums is stuck.", "比较两个节点上同一服务的实例。本节点的线程转储（jstack）可显示 onReceiveChecksums 是否卡住。"))
     case "sync-broken":
       return Consequence(name, .failure,
 once: Bilingual("One round of sending or verifying was lost. The next one normally makes up for it.", "一轮发送或校验未完成，下一轮通常会补上。"),

@@ -52,7 +52,7 @@ package struct LineValues: Sendable {
     states.merge(other.states) { ($0 + $1).distinct }
   }
 
-  private mutating func add(_ role: Role, _ text: String?) {
+  mutating func add(_ role: Role, _ text: String?) {
     guard let text, !text.isEmpty, !self[role].contains(text) else { return }
     let isDefault =
       switch role {

@@ -83,11 +83,21 @@ struct DeclaredLogsTests {
     return scene
   }
 
+  /// A node votes before its peers have logged anything.
+  private static var firstToStart: Scenario {
+    var scene = Scenario(nodes: 2)
+    scene.isTicking = false
+    scene.members = (1...3).map(Scenario.address)
+    for time in stride(from: 0.0, to: 20, by: 5) {
+      scene.raft(1, .raftPreVote, "naming_instance_metadata", at: time)
+    }
+    return scene
+  }
+
   @Test("Each declared log is asked about in some trouble")
   func declared() {
-    let audits = [Self.offline, Self.instances, Self.nodes, Self.unwitnessed].map {
-      $0.judged(to: 500).audit
-    }
+    let audits = [Self.offline, Self.instances, Self.nodes, Self.unwitnessed, Self.firstToStart]
+      .map { $0.judged(to: 500).audit }
     #expect(audits[0].declared.subtracting(audits.flatMap(\.asked)).sorted() == [])
   }
 }

@@ -334,6 +334,13 @@ extension NodeProblemFinder {
   /// Whether raft failed too while a node was unreachable; nil if its logs cannot show that, or not yet.
   private func lacksLeader(_ node: NodeID, during one: NodeProblem) -> Bool? {
     if hasRaftFailed(node, during: one) { return true }
+    // The votes of a node that still waits for its first leader are no finding, and no sign that raft works.
+    let state = cluster.state(of: node)
+    if let start = state.raftStart, start <= one.ended,
+      state.firstLeader ?? .distantFuture > one.ended - Tolerance.elections
+    {
+      return nil
+    }
     let wouldShow =
       hasDataPort(node) && one.ended - one.began >= Tolerance.elections
       && !cluster.isDisconnected(node, at: one.began + Tolerance.elections)

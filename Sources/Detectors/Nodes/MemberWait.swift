@@ -13,7 +13,6 @@ struct MemberWait: Sendable {
     var at: Instant
     /// The groups that have had a leader since.
     var ledGroups: Set<NameID> = []
-    var firstLeader: Instant?
     /// The last failure on another port, by host.
     var misses: [Substring: Instant] = [:]
     /// The last failed raft request to each host that has not answered since the first election.
@@ -27,14 +26,13 @@ struct MemberWait: Sendable {
     switch event.kind {
     case .raftLeader, .raftBecameLeader:
       starts[event.node]?.ledGroups.insert(event.name)
-      if starts[event.node]?.firstLeader == nil { starts[event.node]?.firstLeader = event.at }
     case .memberReportFailed, .memberUnhealthy, .portUnanswered:
       guard !event.peer.isNone else { return }
       starts[event.node]?.misses[RaftRules.host(clusterState.names.text(event.peer))] = event.at
     case .raftRpcFailed:
       guard !event.peer.isNone, let start = starts[event.node] else { return }
       let host = RaftRules.host(clusterState.names.text(event.peer))
-      if let last = start.unanswered[host] ?? start.firstLeader,
+      if let last = start.unanswered[host] ?? clusterState.state(of: event.node).firstLeader,
         event.at - last <= Tolerance.raftErrorGap
       {
         starts[event.node]?.unanswered[host] = event.at

@@ -7,7 +7,7 @@ import Primitives
 /// misses the group's changes, regardless of Distro health (docs/contributing/nacos.md, Raft). Without that node's logs, the
 /// leader's replication errors are used.
 struct RaftRules: Detector {
-  static let logs: [LogKind] = [.alipayJraft]
+  static let logs: [LogKind] = [.alipayJraft, .nacosCluster, .nacos]
 
   /// Minimum number of pre-votes to report.
   ///

@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import Outputs
+import Pipeline
 import Primitives
 import Testing
 
@@ -10,7 +11,10 @@ struct PastedSampleTests {
     .access, .namingServer, .namingDistro, .namingEvent, .namingPush, .namingRaft, .namingRt,
     .protocolDistro, .remotePush,
   ]
-  private static let patterns = Analysis.patterns.patterns.definitions.filter {
+  private static let definitions =
+    (try? PatternLoading.load(directories: [], detail: .explaining))?.plan.patterns.definitions
+    ?? []
+  private static let patterns = definitions.filter {
     $0.logs.contains(where: logs.contains)
       && logs.map(\.name).contains(String($0.id.prefix { $0 != "." }))
   }
@@ -49,6 +53,7 @@ struct PastedSampleTests {
     let pattern = try #require(Self.patterns.first { $0.id == id })
     let isFailure = pattern.declaredError != nil && !pattern.isHarmless || id.hasSuffix("failed")
     let isEvent = pattern.event.map { !Self.routineEvents.contains($0) } == true
+    #expect(!pattern.samples.isEmpty)
     for sample in pattern.samples.map(\.line) {
       for count in [1, 20] {
         let answer = try Self.answer(

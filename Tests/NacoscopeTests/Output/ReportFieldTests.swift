@@ -24,7 +24,7 @@ struct ReportFieldTests {
 
   /// The fields of the analysis that reach an output only as the arguments of a message, which are redacted.
   private static let arguments =
-    "NodeProblem.decidingLog NodeProblem.groups NodeProblem.peers PatternSummary.values"
+    "NodeProblem.decidingLog NodeProblem.groups NodeProblem.move NodeProblem.peers"
 
   /// Adds each field whose type has a `String`, as `Type.field`, and descends into the others.
   private func addStringFields(of value: Any, to found: inout Set<String>) {

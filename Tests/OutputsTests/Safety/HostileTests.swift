@@ -74,6 +74,13 @@ struct HostileTests {
     }
   }
 
+  @Test("the values of a pasted line send no control byte", arguments: HostileTexts.attacks)
+  func excerpt(_ hostile: String) {
+    let text = ShortAnswerText.render(Diagnosis(HostileTexts.excerpt("marker:" + hostile)))
+    #expect(text.contains("marker"))
+    expectNoInvisible(text)
+  }
+
   @Test("plain text sends no control byte", arguments: HostileTexts.attacks)
   func plain(_ hostile: String) {
     expectNoInvisible(TextReport.render(Diagnosis(HostileTexts.everything(hostile))))

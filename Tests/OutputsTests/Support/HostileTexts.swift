@@ -3,6 +3,7 @@ import Detectors
 import Primitives
 
 @testable import Diagnosis
+@testable import Explaining
 @testable import Outputs
 
 /// Injection strings, and reports that contain them in every text field.
@@ -89,7 +90,6 @@ enum HostileTexts {
     report.nodeProblems[0].interval = report.span
     report.sync.update { ($0.from, $0.to) = (text, text) }
     report.notEvaluable = [.init(.staleRead, on: text, .noAccessLog)]
-    report.harmless.update { $0.values = ["service": [hostile]] }
     report.unmatched.update { $0.shape = text }
     report.inputProblems = [.init(text, .error(Bilingual(hostile)))]
     report.late.update { ($0.node, $0.file) = (text, text) }
@@ -103,6 +103,16 @@ enum HostileTexts {
     var records = report.evidence.all
     records.update { ($0.node, $0.file, $0.text) = (text, text, text) }
     report.evidence = Facts.Citations(records)
+    return report
+  }
+
+  /// A report of one pasted line with `hostile` as each of its values.
+  static func excerpt(_ hostile: String) -> Facts {
+    var series = LineSeries(SampleReports.harmless().definition, nil)
+    for role in LineValues.Role.allCases { series.values.add(role, hostile) }
+    (series.lineCount, series.isAboutRegistry) = (1, true)
+    var report = texts(hostile)
+    report.excerpt = [series]
     return report
   }
 
@@ -145,7 +155,6 @@ enum HostileTexts {
     report.timelines[0].nodes.update { $0.node = InputText(hostile) }
     for i in report.sync.indices { report.sync[i].kind = hostile }
     report.harmless = [SampleReports.harmless(id: hostile)]
-    report.harmless[0].values = ["service": [hostile]]
     for i in report.unmatched.indices { report.unmatched[i].log = hostile }
     var records = report.evidence.all
     for i in records.indices {

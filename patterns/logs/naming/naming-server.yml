@@ -17,7 +17,7 @@ patterns:
     refuses:
       - 'Client connection 10.88.0.6:8080#true disconnect, remove instances and subscribers'
   - id: naming-server.client-disconnect
-    says: {en: 'a client is gone from this node with its instances, if it had any (a 1.x subscriber, named by its UDP port, has none and may come and go without harm)', zh: '该客户端及其实例（如有）已从本节点移除（以 UDP 端口标识的 1.x 订阅者没有实例，反复出现和消失并无影响）'}
+    says: {en: 'a client is gone from this node with its instances, if it had any', zh: '该客户端及其实例（如有）已从本节点移除'}
     level: INFO
     match: '^Client connection (?<client>\S+) disconnect(?:, remove instances and subscribers)?$'
     event: client-disconnect

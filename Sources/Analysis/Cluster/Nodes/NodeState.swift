@@ -60,6 +60,8 @@ package final class NodeState {
   package private(set) var processStart = Instant.distantPast
   /// The time at which the node last began a raft group; without that line, of its first pre-vote in term 0.
   package private(set) var raftStart: Instant?
+  /// The time at which it first knew a leader after `raftStart`.
+  package private(set) var firstLeader: Instant?
   /// Time of the first line of the latest process.
   private var firstOfProcess = Instant.distantFuture
   /// The time at which the node last logged its version, which each process does once.
@@ -312,8 +314,10 @@ package final class NodeState {
       {
         (self.lastStop, resumedAfterStop, lingers) = (nil, nil, false)
       }
-    case .raftInitialized: raftStart = event.at
-    case .raftPreVote where raftStart == nil && event.a == 0: raftStart = event.at
+    case .raftInitialized: (raftStart, firstLeader) = (event.at, nil)
+    case .raftPreVote where raftStart == nil && event.a == 0:
+      (raftStart, firstLeader) = (event.at, nil)
+    case .raftLeader, .raftBecameLeader: firstLeader = firstLeader ?? event.at
     case .partStarted: partStarts.append(event.at)
     case .nodeStarting: starting = Citation(event)
     case .stillStarting: lastStillStarting = event.at

@@ -10,8 +10,8 @@ package struct LineSeries: Sendable {
     case irregular(longestMs: Int64)
   }
 
-  /// Lines go on if they outlast Nacos's slowest retry, which comes after 30 s.
-  private static let lastingMs: Int64 = 30_000
+  /// Lines go on if they outlast Nacos's slowest retry.
+  private static let lastingMs = NacosTiming.distroLoadRetry
   /// The fewest lines that show a rhythm.
   private static let minRepeats = 3
 
