@@ -21,18 +21,25 @@ static inline void *given(void *memory, size_t count) {
   return memory;
 }
 
-/* The main thread keeps freed blocks for its next allocations, at most 1 MB. glibc's own cache has seven blocks of each
+/* A thread keeps freed blocks for its next allocations, at most 4 MB. glibc's own cache has seven blocks of each
    size, which one operation's short-lived arrays exceed, and only an environment variable can enlarge it.
    A block in bin n has at least 16 n + 8 bytes, which are the sizes of glibc. */
-enum { bin_count = 129, bytes_per_bin = 8192 };
+enum { bin_count = 129, bytes_per_bin = 32768 };
 static __thread __attribute__((tls_model("initial-exec"))) struct {
   void *first;
   size_t free_places;
 } bins[bin_count];
 
-/* Other threads have no places, so nothing is lost when they end. */
-__attribute__((constructor)) static void open_bins(void) {
+/* The main thread opens its bins at startup. A thread that never does so has no places. */
+__attribute__((constructor)) void cbytes_open_bins(void) {
   for (size_t bin = 1; bin < bin_count; bin++) bins[bin].free_places = bytes_per_bin / (16 * bin);
+}
+
+void cbytes_close_bins(void) {
+  for (size_t bin = 1; bin < bin_count; bin++) {
+    for (void **block; (block = bins[bin].first); __libc_free(block)) bins[bin].first = *block;
+    bins[bin].free_places = 0;
+  }
 }
 
 void *malloc(size_t count) {
@@ -66,4 +73,7 @@ int posix_memalign(void **memory, size_t alignment, size_t count) {
   *memory = made;
   return 0;
 }
+#else
+void cbytes_open_bins(void) {}
+void cbytes_close_bins(void) {}
 #endif

@@ -89,6 +89,10 @@ const void *cbytes_memrchr(const void *bytes, int byte, size_t count);
 /* Returns the NULL-terminated argv of the process. */
 const char *const *cbytes_command_line(void);
 
+/* Lets the calling thread keep freed blocks for its next allocations. It must close its bins before it ends. */
+void cbytes_open_bins(void);
+void cbytes_close_bins(void);
+
 /* Limits malloc to one arena and returns 1 on success. Swift's Glibc module lacks malloc.h. */
 int cbytes_share_heap(void);
 

@@ -41,7 +41,7 @@ final class ReadAhead: @unchecked Sendable {
   private let offers = Atomic<Int>(0)
   private let done = Atomic<Int>(0)
   /// The worker threads; accessed only by the thread that created the pool.
-  private var threads: [pthread_t] = []
+  private var threads: [WorkerThread] = []
 
   /// The maximum number of chunks read ahead.
   private static let maxChunks = 12
@@ -63,7 +63,7 @@ final class ReadAhead: @unchecked Sendable {
     reading = order
     // The consumer needs one chunk for its own reads.
     spare = (0..<(count > 0 ? ReadAhead.maxChunks : 1)).map { _ in ScannedChunk() }
-    for _ in 0..<count { start() }
+    threads = (0..<count).compactMap { _ in WorkerThread(work) }
   }
 
   /// Returns the next chunk of the source that the timeline needs first, or nil when all sources have ended.
@@ -125,7 +125,7 @@ final class ReadAhead: @unchecked Sendable {
     isStopped = true
     lock.wakeAll(.work)
     lock.unlock()
-    for thread in threads { pthread_join(thread, nil) }
+    for thread in threads { thread.join() }
     threads = []
   }
 
@@ -173,26 +173,6 @@ final class ReadAhead: @unchecked Sendable {
   }
 
   // MARK: the threads
-
-  private func start() {
-    // Only the main thread handles signals.
-    var all = sigset_t()
-    var before = sigset_t()
-    unsafe sigfillset(&all)
-    unsafe pthread_sigmask(SIG_SETMASK, &all, &before)
-    defer { unsafe pthread_sigmask(SIG_SETMASK, &before, nil) }
-    var thread = pthread_t()
-    let context = unsafe Unmanaged.passRetained(self)
-    let failed = unsafe pthread_create(
-      &thread, nil,
-      { context in
-        if let context = unsafe context {
-          unsafe Unmanaged<ReadAhead>.fromOpaque(context).takeRetainedValue().work()
-        }
-        return nil
-      }, context.toOpaque())
-    if failed == 0 { threads.append(thread) } else { unsafe context.release() }
-  }
 
   private func work() {
     lock.lock()

@@ -135,3 +135,23 @@ public enum PercentDecoding {
     }
   }
 }
+
+extension Span<UInt8> {
+  /// Calls `body` with each digit replaced by `0`, which makes lines equal that differ only in their numbers.
+  @inline(__always)
+  package func withMaskedDigits<Value>(_ body: (Span<UInt8>) -> Value) -> Value {
+    unsafe withUnsafeBufferPointer { bytes in
+      unsafe withUnsafeTemporaryAllocation(of: UInt8.self, capacity: bytes.count) { masked in
+        for index in 0..<bytes.count { unsafe masked[index] = bytes[index].maskingDigit }
+        let whole = unsafe UnsafeBufferPointer(rebasing: masked[..<bytes.count])
+        return unsafe body(whole.span)
+      }
+    }
+  }
+}
+
+extension UInt8 {
+  /// `0` for any digit.
+  @inlinable @inline(__always)
+  package var maskingDigit: UInt8 { self &- 0x30 < 10 ? 0x30 : self }
+}

@@ -1,11 +1,13 @@
 /// Identifies a Nacos server whose logs are read.
 ///
 /// Ids are consecutive from 1, and 0 means no node.
-public struct NodeID: Hashable, Comparable, Sendable, BitwiseCopyable {
+public struct NodeID: IntegerKey, Comparable, Sendable, BitwiseCopyable {
   /// The numeric value of the id.
   public var rawValue: UInt16
   /// Creates an id from its numeric value.
   public init(_ rawValue: UInt16) { self.rawValue = rawValue }
+  /// The id as a key.
+  @inlinable public var bits: UInt64 { UInt64(rawValue) }
   /// The id that means no node.
   public static let none = NodeID(0)
   /// Whether this id refers to no node.
@@ -27,7 +29,7 @@ public struct SourceID: Hashable, Comparable, Sendable, BitwiseCopyable {
 }
 
 /// The id of a named entity in the logs, numbered from 1 in order of first appearance; 0 means absent.
-public protocol DenseID: Hashable, Sendable, BitwiseCopyable {
+public protocol DenseID: IntegerKey, Sendable, BitwiseCopyable {
   /// The numeric value of the id.
   var rawValue: UInt32 { get }
   /// Creates an id from its numeric value.
@@ -35,6 +37,8 @@ public protocol DenseID: Hashable, Sendable, BitwiseCopyable {
 }
 
 extension DenseID {
+  /// The id as a key.
+  @inlinable @inline(__always) public var bits: UInt64 { UInt64(rawValue) }
   /// The id that represents an absent value.
   @inlinable @inline(__always) public static var none: Self { Self(0) }
   /// Whether this id represents an absent value.

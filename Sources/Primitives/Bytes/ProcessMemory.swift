@@ -15,7 +15,7 @@ public enum ProcessMemory {
   /// analysis. Unused memory costs nothing beyond the remainder of the last page.
   @discardableResult
   public static func widen(megabytes: Int) -> Bool {
-    cbytes_widen_heap(megabytes << 20, 4 << 20) == 1
+    cbytes_widen_heap(megabytes << 20, 1 << 20) == 1
   }
 
   /// Returns free heap pages to the system.

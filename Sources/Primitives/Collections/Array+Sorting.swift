@@ -3,7 +3,7 @@ extension Array {
   package func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
     guard count > 1 else { return self }
     let keys = borrowed.map(key)
-    return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
+    let order = indices.sorted { isBefore(keys[$0], keys[$1]) }
+    return order.elementsEqual(indices) ? self : order.map { self[$0] }
   }
-
 }

@@ -12,8 +12,11 @@ package struct Boxed<Wrapped: Sendable>: Sendable {
 
   package init(wrappedValue: Wrapped?) { box = wrappedValue == nil ? nil : Box(wrappedValue) }
 
+  /// Tests for a value without copying it.
+  package var isSet: Bool { box != nil }
+
   package var wrappedValue: Wrapped? {
-    _read { if let box { yield box.value } else { yield nil } }
+    get { box?.value }
     set { self = Boxed(wrappedValue: newValue) }
     _modify {
       let own = isKnownUniquelyReferenced(&box) ? box ?? Box(nil) : Box(box?.value)
