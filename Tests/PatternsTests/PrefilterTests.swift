@@ -89,6 +89,7 @@ struct PrefilterTests {
     for line in lines {
       slow.reasons = RecordCache()
       slow.lineReasons = RecordCache()
+      slow.reasonCandidates = RecordCache()
       let expected = reason(line, &slow)
       let actual = [
         reason(line, &fast), reason(line, at: 7, &fast),
@@ -96,6 +97,27 @@ struct PrefilterTests {
       ]
       #expect(actual == [expected, expected, expected])
     }
+  }
+
+  @Test("A line with other digits gets its own reason and captures, not those of an earlier line")
+  func otherDigits() throws {
+    let set = try ParsedPatterns.set.get()
+    var fast = PatternMatcher(set, prefilterThreshold: 0)
+    var slow = PatternMatcher(set, prefilterThreshold: .max)
+    let samples = set.definitions.filter(\.isReason).flatMap(\.samples).map { Array($0.line.utf8) }
+    var changedCount = 0
+    for sample in samples.filter({ $0.contains(where: \.isDigit) }).prefix(150) {
+      // The changed line comes first, so that it fills the cache for the sample.
+      let lines = [sample.map { $0.isDigit ? UInt8(ascii: "7") : $0 }, sample]
+      let expected = lines.map { line in
+        (slow.reasons, slow.lineReasons) = (RecordCache(), RecordCache())
+        slow.reasonCandidates = RecordCache()
+        return reason(line, &slow)
+      }
+      #expect(lines.map { reason($0, &fast) } == expected)
+      if expected[0].first != expected[1].first { changedCount += 1 }
+    }
+    #expect(changedCount > 0)
   }
 
   @Test("The filter of every built-in reason passes its samples")

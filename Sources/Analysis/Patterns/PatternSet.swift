@@ -78,11 +78,12 @@ package final class PatternSet: Sendable {
     self.byID = byID
   }
 
-  /// The keyword index of the reason patterns, built when the first error record needs it.
+  /// The keyword index of the reason patterns for lines with masked digits, built when the first error record needs it.
   var reasonSearch: KeywordIndex {
     if let ready = reasonSlot.load() { return ready }
     let keywords = reasons.map {
-      words[Int($0.rawValue)].split(separator: 9, omittingEmptySubsequences: false)
+      words[Int($0.rawValue)].map(\.maskingDigit).split(
+        separator: 9, omittingEmptySubsequences: false)
     }
     return reasonSlot.storeIfNil(KeywordIndex(keywords))
   }

@@ -77,6 +77,7 @@ extension BatchRun {
       source.run.reader.scanner.matcher.messages = RecordCache()
       source.run.reader.scanner.matcher.reasons = RecordCache()
       source.run.reader.scanner.matcher.lineReasons = RecordCache()
+      source.run.reader.scanner.matcher.reasonCandidates = RecordCache()
       source.run.reader.scanner.heads = RequestPrefixCache()
       source.run.reader.scanner.agents = RecentUserAgents()
       source.run.reader.scanner.tails = UserAgentCache()

@@ -237,10 +237,7 @@ extension EventExtractor {
     names: SymbolTable, into events: inout EventBatch
   ) {
     let entry = plan.entries[Int(match.pattern)]
-    guard entry.declaresError || plan.patterns[PatternIndex(Int(match.pattern))].canReportError
-    else {
-      return
-    }
+    guard entry.canReportError else { return }
     let key = entry.declaresError ? cacheKey(match, because: reason, found, record, in: buffer) : 0
     errorNameCache.prefetch(key)
     // Captures were saved only for patterns with an error definition.
@@ -248,11 +245,7 @@ extension EventExtractor {
       Int(entry.first)..<Int(entry.first + (entry.declaresError ? entry.count : 0))]
     captureStorage.load(steps, of: found.ranges, at: Int(match.first))
     var made = errorEvent(match.pattern, because: reason, record, in: buffer)
-    if isToldTwice
-      || entry.kind != .none && !plan.patterns[PatternIndex(Int(match.pattern))].isReason
-    {
-      made.flags.insert(.same)
-    }
+    if isToldTwice || entry.kind != .none && !entry.isReason { made.flags.insert(.same) }
     if !isFault { made.c = 0 }
     name(&made, in: buffer, names: names)
     guard entry.declaresError else {
@@ -263,17 +256,25 @@ extension EventExtractor {
     }
     let start = Int(record.message.start)
     var named = errorNameCache[key]
-    if named == nil,
-      let trouble = plan.patterns[PatternIndex(Int(match.pattern))].declaredError
-    {
-      let about = value(named: trouble.about, of: match, found, in: buffer).map { names.name($0) }
+    if named == nil {
+      let usage = fieldUsage(of: Int(match.pattern))
+      var about: NameID?
+      for place in usage.about where about == nil {
+        about = Self.value(found.ranges[Int(match.first) + place], in: buffer).map {
+          names.name($0)
+        }
+      }
       // A wrapper message may contain its cause later on the same line.
       let said =
-        trouble.isWrapper
+        usage.isWrapper
         ? ByteRange(start, min(start + 1, Int(record.message.end))) : record.message
-      let told =
-        text(of: match, prefix: "", found, in: buffer) + text(ofReason: reason, found, in: buffer)
-        + innermost(of: record, after: said, in: buffer, names)
+      var told = ""
+      told.reserveCapacity(Self.longestValue)
+      append(match, prefix: "", found, in: buffer, to: &told)
+      if let reason {
+        append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &told)
+      }
+      told += innermost(of: record, after: said, in: buffer, names)
       named = (about, told.isEmpty ? .none : names.name(told))
       errorNameCache[key] = named
     }
@@ -282,10 +283,20 @@ extension EventExtractor {
     events.append(made)
   }
 
-  private func cacheKey(
+  /// A hash of what the subject and the placeholder values of an error depend on.
+  private mutating func cacheKey(
     _ match: ScannedBatch.Match, because reason: ScannedBatch.Match?,
     _ found: borrowing ScannedBatch, _ record: Record, in buffer: Span<UInt8>
   ) -> UInt64 {
+    if reason == nil, let fields = fieldUsage(of: Int(match.pattern)).decisive {
+      let trace = buffer.extracting(Int(record.message.end)..<Int(record.bytes.end))
+      return fields.reduce(Interner.hash(trace) ^ UInt64(match.pattern) << 32) { key, place in
+        let range = found.ranges[Int(match.first) + place]
+        return key &* 31
+          &+ (range.exists
+            ? Interner.hash(buffer.extracting(Int(range.start)..<Int(range.end))) : 1)
+      }
+    }
     let start = Int(record.message.start)
     // A paragraph may hold several errors of the same pattern, so the key includes the capture offsets.
     return (0..<Int(plan.entries[Int(match.pattern)].count)).reduce(
@@ -325,53 +336,59 @@ extension EventExtractor {
     return value == "{}" ? "…" : value
   }
 
-  private func value(
-    named name: String?, of match: ScannedBatch.Match, _ found: borrowing ScannedBatch,
-    in buffer: Span<UInt8>
-  ) -> String? {
-    let fields = plan.patterns.fields[Int(match.pattern)]
-    guard fields.count == Int(plan.entries[Int(match.pattern)].count) else { return nil }
-    for (place, field) in fields.enumerated() where field.name == name {
-      if let value = Self.value(found.ranges[Int(match.first) + place], in: buffer) { return value }
-    }
-    return nil
-  }
-
   /// Encodes the placeholder values of a reason in `LoggedErrorFields` format; "" without a reason.
   private mutating func text(
     ofReason reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
   ) -> String {
-    guard let reason else { return "" }
-    return text(of: reason, prefix: LoggedErrorFields.reason, found, in: buffer)
-  }
-
-  /// Encodes the captures that the texts of a match's error use, in `LoggedErrorFields` format.
-  private mutating func text(
-    of match: ScannedBatch.Match, prefix: String, _ found: borrowing ScannedBatch,
-    in buffer: Span<UInt8>
-  ) -> String {
     var text = ""
-    let pattern = Int(match.pattern)
-    let isUsed = fieldUsage(of: pattern)
-    for (place, field) in zip(isUsed.indices, plan.patterns.fields[pattern]) {
-      guard let value = Self.value(found.ranges[Int(match.first) + place], in: buffer),
-        isUsed[place] || AdviceAddress.isGRPC((field.name, value))
-      else { continue }
-      text += "\(prefix)\(field.name)=\(value)\n"
-    }
+    if let reason { append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &text) }
     return text
   }
 
-  /// Returns whether the texts of a pattern's error use each field; empty if its captures are not saved.
-  private mutating func fieldUsage(of pattern: Int) -> [Bool] {
-    if let known = usedFields[UInt64(pattern)] { return known }
-    let fields = plan.patterns.fields[pattern]
-    var usage: [Bool] = []
-    if fields.count == Int(plan.entries[pattern].count),
-      let error = plan.patterns[PatternIndex(pattern)].declaredError
-    {
-      usage = fields.map { error.hasPlaceholder($0.name) || $0.name == AdviceAddress.field }
+  /// Appends the captures that the texts of a match's error use, in `LoggedErrorFields` format.
+  private mutating func append(
+    _ match: ScannedBatch.Match, prefix: String, _ found: borrowing ScannedBatch,
+    in buffer: Span<UInt8>, to text: inout String
+  ) {
+    for field in fieldUsage(of: Int(match.pattern)).written {
+      guard let value = Self.value(found.ranges[Int(match.first) + field.place], in: buffer),
+        field.isInText || AdviceAddress.isGRPC((field.name, value))
+      else { continue }
+      text += prefix
+      text += field.name
+      text += "="
+      text += value
+      text += "\n"
     }
+  }
+
+  /// How the error of a pattern uses its fields; it uses none if the captures are not saved.
+  final class FieldUsage: Sendable {
+    let isWrapper: Bool
+    /// The positions of the fields that can name the error's subject.
+    let about: [Int]
+    /// The fields that the texts use, and the one that can name the protocol.
+    let written: [(place: Int, name: String, isInText: Bool)]
+    /// The positions of both; nil if the rest of the message can tell two errors apart too.
+    let decisive: [Int]?
+
+    init(of error: ErrorDefinition?, fields names: [String]) {
+      isWrapper = error?.isWrapper == true
+      about = names.indices.filter { names[$0] == error?.about }
+      written = names.enumerated().map { place, name in
+        (place, name, error?.hasPlaceholder(name) == true || name == AdviceAddress.field)
+      }.filter { $0.isInText || $0.name == AdviceAddress.protocolField }
+      decisive = isWrapper ? nil : about + written.map(\.place)
+    }
+  }
+
+  private mutating func fieldUsage(of pattern: Int) -> FieldUsage {
+    if let known = usedFields[UInt64(pattern)] { return known }
+    let (fields, error) = (
+      plan.patterns.fields[pattern], plan.patterns[PatternIndex(pattern)].declaredError
+    )
+    let areSaved = error != nil && fields.count == Int(plan.entries[pattern].count)
+    let usage = FieldUsage(of: error, fields: areSaved ? fields.map(\.name) : [])
     usedFields[UInt64(pattern)] = usage
     return usage
   }

@@ -38,8 +38,8 @@ package struct EventExtractor: ~Copyable {
   var firstTexts: [UInt64: NameID] = [:]
   /// Caches the interned subject and placeholder values of recent errors.
   var errorNameCache = RecordCache<(about: NameID?, told: NameID)>()
-  /// Caches, by pattern, whether the texts of its error use each of its fields.
-  var usedFields = RecordCache<[Bool]>()
+  /// Caches, by pattern, how its error uses its fields.
+  var usedFields = RecordCache<FieldUsage>()
   /// Caches the failed call of recent errors; parsing each took 7 % of a run over an application log.
   var callCache = RecordCache<LoggedCall?>()
   /// The target of the failed call that the current error record reports, if any.

@@ -25,6 +25,7 @@ package struct ExtractionPlan: Sendable {
     var declaresError = false
     /// Whether a matching record at error level should be reported as a logged error.
     var canReportError = false
+    var isReason = false
     /// Whether a match produces an event or time zone evidence.
     var producesOutput: Bool { kind != .none || capturesEpoch }
 
@@ -68,6 +69,7 @@ package struct ExtractionPlan: Sendable {
       entry.kind = definition.event.flatMap(EventKind.init(rawValue:)) ?? .none
       entry.declaresError = definition.declaredError != nil
       entry.canReportError = definition.canReportError
+      entry.isReason = definition.isReason
       entry.first = Int32(steps.count)
       for field in patterns.fields[index] {
         // With more groups than the limit, an expression matches only if PCRE2 counts fewer, so the extra ones never

@@ -334,7 +334,9 @@ package final class SymbolTable {
   package func isStandIn(_ id: ClientID) -> Bool { clientParts[Int(id.rawValue)].isStandIn }
 
   /// True if a connection came from another address than its client has.
-  func isProxied(_ id: ClientID) -> Bool { ip(id) != addressInID(of: id) }
+  ///
+  /// It interns nothing, because several threads ask.
+  func isProxied(_ id: ClientID) -> Bool { text(ip(id)) != hostInID(of: id) ?? "" }
 
   /// True if another client publishes the same instances: this one is a stand-in, or its provider reconnected.
   func isSecondConnection(_ id: ClientID) -> Bool {
@@ -378,9 +380,11 @@ package final class SymbolTable {
     }
   }
 
-  private func addressInID(of id: ClientID) -> NameID {
+  private func addressInID(of id: ClientID) -> NameID { hostInID(of: id).map { name($0) } ?? .none }
+
+  private func hostInID(of id: ClientID) -> String? {
     let parts = text(id).split(separator: "_")
-    return parts.count == 3 ? name(String(parts[1])) : .none
+    return parts.count == 3 ? String(parts[1]) : nil
   }
 
   private func parse(client bytes: Span<UInt8>) -> ClientParts {

@@ -4,6 +4,8 @@ package import Primitives
 package struct AdviceAddress {
   /// The field in which a pattern captures the address that its remedy tests, if no text shows it.
   package static let field = "target"
+  /// The field that can say that the connection is one of gRPC.
+  static let protocolField = "name"
   /// The default Nacos ports, which the advice in patterns assumes.
   package static let usualPorts = [7848, 8848, 9848, 9849]
 
@@ -16,7 +18,7 @@ package struct AdviceAddress {
 
   /// Whether a captured field says that a request used gRPC, although the line names the main port of its target.
   package static func isGRPC(_ field: (name: String, value: String)) -> Bool {
-    field == ("name", "grpc")
+    field == (protocolField, "grpc")
   }
 
   /// Anybody can get text into a log, so only a plain host and port may enter a command.

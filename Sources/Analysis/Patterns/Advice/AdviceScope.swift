@@ -3,7 +3,7 @@ package import Primitives
 /// The Nacos version and platform for which advice is written.
 ///
 /// It selects the parts of an `AdviceTemplate` that apply.
-package struct AdviceScope: Sendable {
+package struct AdviceScope: Hashable, Sendable {
   /// The versions that the servers may have.
   package var versions: VersionRange
   /// True if the servers are known to run in Kubernetes.

@@ -1,5 +1,5 @@
 /// The Nacos versions from `since` up to, but not including, `before`; nil is unbounded.
-package struct VersionRange: Equatable, Sendable {
+package struct VersionRange: Hashable, Sendable {
   package var since: ServerVersion?
   package var before: ServerVersion?
 

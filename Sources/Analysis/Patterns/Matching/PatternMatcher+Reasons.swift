@@ -95,21 +95,17 @@ extension PatternMatcher {
   ) -> ReasonMatch? {
     let key = PatternMatcher.cacheKey(line, buffer, anyCase: anyCase)
     if let cached = lineReasons[key] { return cached }
-    if !isFrame { searchedLineCount += 1 }
-    let trigrams =
-      !isFrame && searchedLineCount > prefilterThreshold
-      ? TrigramSet(buffer.extracting(Int(line.start)..<Int(line.end))) : nil
+    let candidates = buffer.extracting(Int(line.start)..<Int(line.end)).withMaskedDigits {
+      self.candidates(for: $0, isFrame: isFrame)
+    }
+    guard !candidates.isEmpty else { return nil }
     var best: ReasonMatch?
-    for place in set.reasonSearch.candidates(in: line, of: buffer) {
+    for place in candidates {
       let reason = set.reasons[place]
-      guard set.matchesStackFrames(reason) == isFrame else { continue }
-      if let trigrams, !filter(of: reason).passes(trigrams) { continue }
       guard matches(reason: reason, line: line, in: buffer, anyCase: anyCase) else { continue }
-      let error = set[reason].declaredError
-      let isWrapper = error?.isWrapper == true
-      let isSevere = error.map { $0.severity > .notice } ?? false
-      let tier = isWrapper ? 3 : !isSevere ? 2 : error?.needsRestart == true ? 0 : 1
-      let rank = place + tier * set.reasons.count
+      let standing = standing(of: reason)
+      let isWrapper = standing.isWrapper
+      let rank = place + standing.tier * set.reasons.count
       if rank < best?.rank ?? .max {
         var groups = [ByteRange](repeating: .none, count: capturedCount + 1)
         for number in groups.indices.dropFirst() {
@@ -120,10 +116,46 @@ extension PatternMatcher {
           reason: reason, rank: rank, isWrapper: isWrapper, groups: lastReasonGroups)
       }
       // Within a line the first reason wins, even a notice: it is more specific than a later, general warning.
-      if error?.isWrapper == false, error?.severity != .info { break }
+      if standing.isFinal { break }
     }
     lineReasons[key] = .some(best)
     return best
+  }
+
+  /// What decides between the reasons that match; the definition itself is costly to copy.
+  struct ReasonStanding {
+    let tier: Int
+    let isWrapper: Bool
+    /// True if no later reason of the same line can replace it.
+    let isFinal: Bool
+  }
+
+  private mutating func standing(of reason: PatternIndex) -> ReasonStanding {
+    if let known = reasonStandings[UInt64(reason.rawValue)] { return known }
+    let error = set[reason].declaredError
+    let isWrapper = error?.isWrapper == true
+    let isSevere = error.map { $0.severity > .notice } ?? false
+    let standing = ReasonStanding(
+      tier: isWrapper ? 3 : !isSevere ? 2 : error?.needsRestart == true ? 0 : 1,
+      isWrapper: isWrapper, isFinal: error?.isWrapper == false && error?.severity != .info)
+    reasonStandings[UInt64(reason.rawValue)] = standing
+    return standing
+  }
+
+  /// The positions of the reasons that pass the prefilters for a line with masked digits.
+  private mutating func candidates(for shape: Span<UInt8>, isFrame: Bool) -> [Int] {
+    let key = Interner.hash(shape)
+    if let cached = reasonCandidates[key] { return cached }
+    var places = set.reasonSearch.candidates(in: ByteRange(0, shape.count), of: shape)
+    places.removeAll { set.matchesStackFrames(set.reasons[$0]) != isFrame }
+    if !isFrame, !places.isEmpty {
+      searchedLineCount += 1
+      guard searchedLineCount > prefilterThreshold else { return places }
+      let trigrams = TrigramSet(shape)
+      places.removeAll { !filter(of: set.reasons[$0]).passes(trigrams) }
+    }
+    reasonCandidates[key] = places
+    return places
   }
 
   private mutating func filter(of reason: PatternIndex) -> TrigramFilter {

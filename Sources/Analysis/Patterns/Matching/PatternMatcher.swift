@@ -39,6 +39,10 @@ public struct PatternMatcher: ~Copyable {
   var reasons = RecordCache<ReasonMatch?>()
   /// Caches the reason of recent lines, because records with different messages share their exceptions.
   var lineReasons = RecordCache<ReasonMatch?>()
+  /// Caches the reasons that can match lines which differ only in their digits, such as one warning about many clients.
+  var reasonCandidates = RecordCache<[Int]>()
+  /// By pattern index.
+  var reasonStandings = RecordCache<ReasonStanding>()
   /// The groups of the last reason found.
   ///
   /// Similar lines share this array, because reading one per cached line misses the CPU cache.

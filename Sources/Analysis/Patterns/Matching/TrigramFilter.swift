@@ -1,3 +1,5 @@
+import Primitives
+
 /// The three-byte sequences that a line must contain for an expression to match it, in any case.
 ///
 /// A keyword such as `Exception` selects many reasons, and no cache helps if each line has its own duration or object
@@ -70,9 +72,9 @@ struct TrigramSet {
     self.words = words
   }
 
-  /// Appends a byte, with its case folded, to a window of the last three bytes.
+  /// Appends a byte, with its case folded and a digit masked, to a window of the last three bytes.
   fileprivate static func shift(_ window: UInt32, _ byte: UInt8) -> UInt32 {
-    (window << 8 | UInt32(byte | 0x20)) & 0xFF_FFFF
+    (window << 8 | UInt32(byte.maskingDigit | 0x20)) & 0xFF_FFFF
   }
 
   fileprivate static func hash(_ window: UInt32) -> Int {

@@ -15,15 +15,17 @@ struct SuspectedClockStep: Sendable {
 
   private enum Role: Sendable { case start, end, failure, receipt, request, copy }
 
-  private struct Key: Hashable, Sendable {
+  /// What both sides of a pair have in common: a client and its receiver, or an instance and a kind of request.
+  private struct Key: Sendable {
     var client = ClientID.none
     var receiver = NameID.none
     var instance = InstanceID.none
     var request = EventKind.none
 
-    /// Either the client or the instance is none, and few keys differ only in the rest.
-    func hash(into hasher: inout Hasher) {
-      hasher.combine(client.rawValue ^ instance.rawValue ^ receiver.rawValue << 20)
+    var isOfRequest: Bool { !instance.isNone }
+    var bits: UInt64 {
+      isOfRequest
+        ? 1 << 63 | instance.bits << 32 | UInt64(request.index) : client.key(with: receiver)
     }
   }
 
@@ -139,25 +141,11 @@ struct SuspectedClockStep: Sendable {
   /// been set as well.
   func verdict(until limit: Int64, requestLimit: Int64) -> Verdict {
     var pairs: [(at: Int64, peer: NodeID, isMoved: Bool)] = []
-    var groups: [Key: [Row]] = [:]
-    var (clients, instances) = (IDMap<ClientID, Bool>(), IDMap<InstanceID, Bool>())
-    for row in rows where row.node == node && row.to <= max(limit, requestLimit) {
-      if row.key.instance.isNone {
-        clients[row.key.client] = true
-      } else {
-        instances[row.key.instance] = true
-      }
-    }
-    for row in rows
-    where row.key.instance.isNone
-      ? clients[row.key.client] != nil : instances[row.key.instance] != nil
-    {
-      groups[row.key, default: []].append(row)
-    }
-    for (key, rows) in groups {
-      let periods = periods(rows)
+    var periods: [Row] = []
+    for group in groups(withOwnRowBy: max(limit, requestLimit)) {
+      joinSends(of: group, into: &periods)
       for own in periods
-      where own.node == node && own.to <= (key.instance.isNone ? limit : requestLimit) {
+      where own.node == node && own.to <= (own.key.isOfRequest ? requestLimit : limit) {
         let (unmoved, moved) = (
           peers(fitting: own, movedBy: 0, in: periods),
           peers(fitting: own, movedBy: step.sizeMs, in: periods)
@@ -179,10 +167,29 @@ struct SuspectedClockStep: Sendable {
     return refuting == offsets.count { $0 != nil } - 1 ? .noStep : .undecided
   }
 
+  /// The rows of each key for which the node has one by `limit`.
+  private func groups(withOwnRowBy limit: Int64) -> [ArraySlice<Row>] {
+    var numbers = IDHashTable()
+    for row in rows where row.node == node && row.to <= limit && numbers.find(row.key.bits) == 0 {
+      numbers.set(row.key.bits, UInt32(numbers.count + 1))
+    }
+    // A counting sort, in which group 0 has the other rows.
+    let groupOfRow = rows.map { Int(numbers.find($0.key.bits)) }
+    var starts = [Int](repeating: 0, count: numbers.count + 2)
+    for group in groupOfRow { starts[group + 1] += 1 }
+    for group in starts.indices.dropFirst() { starts[group] += starts[group - 1] }
+    var (sorted, next) = (rows, starts)
+    for (row, group) in zip(rows, groupOfRow) {
+      sorted[next[group]] = row
+      next[group] += 1
+    }
+    return (0..<numbers.count).map { sorted[starts[$0 + 1]..<starts[$0 + 2]] }
+  }
+
   /// Joins the first and last line of each successful send, and leaves out the other sends.
-  private func periods(_ rows: [Row]) -> [Row] {
+  private func joinSends(of rows: ArraySlice<Row>, into periods: inout [Row]) {
     var open: [Row] = []
-    var periods: [Row] = []
+    periods.removeAll(keepingCapacity: true)
     for var row in rows {
       switch row.role {
       case .start: open.append(row)
@@ -194,16 +201,15 @@ struct SuspectedClockStep: Sendable {
       case .receipt, .request, .copy: periods.append(row)
       }
     }
-    return periods
   }
 
   /// The peers that logged the other side of `own` at the same time, if the node's clock is `shift` ms further ahead.
-  private func peers(fitting own: Row, movedBy shift: Int64, in periods: [Row]) -> Set<NodeID> {
-    var peers: Set<NodeID> = []
+  private func peers(fitting own: Row, movedBy shift: Int64, in periods: [Row]) -> [NodeID] {
+    var peers: [NodeID] = []
     for other in periods where other.node != node && other.isOuter != own.isOuter {
       let tolerance = ClockStep.timerJitterMs + error(of: node) + error(of: other.node)
       if own.from - shift <= other.to + tolerance, other.from <= own.to - shift + tolerance {
-        peers.insert(other.node)
+        if !peers.contains(other.node) { peers.append(other.node) }
       }
     }
     return peers
