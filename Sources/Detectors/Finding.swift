@@ -51,6 +51,9 @@ package struct Finding: Sendable {
   /// The raft groups that a `raft-member-missing` finding is about.
   var raftGroups: [String] = []
 
+  package var isLoggedError: Bool { _logged.isSet }
+  package var isAboutCalls: Bool { _calls.isSet }
+
   /// A hash that changes when the finding worsens, heals or affects other nodes.
   ///
   /// It is stable only within this process. Hashes can be summed to compare findings regardless of order.

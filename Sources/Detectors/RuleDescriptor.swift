@@ -1,11 +1,12 @@
 package import Analysis
 package import Primitives
+import Synchronization
 
 /// The metadata of a rule: its detector, topic, limits and texts from texts/rules.
 ///
 /// Event dispatch, the order of findings in an incident, `rules show`, `explain` and the report schema all derive from
 /// these descriptors.
-package struct RuleDescriptor: Sendable {
+package final class RuleDescriptor: Sendable {
   /// The subject area of a rule, in the order in which an incident presents its findings.
   package enum Topic: Int, Sendable {
     /// Changes to an instance.
@@ -69,6 +70,13 @@ package struct RuleDescriptor: Sendable {
   package let limits: [RuleLimit]
   /// The rule's user-facing texts.
   package let texts: RuleTexts
+  /// The words that have been resolved; thousands of findings share a few.
+  private let resolved = Mutex<[ScopedVariant: RuleWords]>([:])
+
+  private struct ScopedVariant: Hashable {
+    let variant: String
+    let scope: AdviceScope
+  }
 
   init(
     _ rule: Rule, about topic: Topic, severities: [Severity], detector: (any Detector.Type)?,
@@ -92,20 +100,24 @@ package struct RuleDescriptor: Sendable {
   }
 
   /// The texts of a variant, or of the main variant if the name is unknown.
-  package func words(_ variant: String, for scope: @autoclosure () -> AdviceScope = AdviceScope())
-    -> RuleWords
-  {
+  package func words(_ variant: String, for scope: AdviceScope = AdviceScope()) -> RuleWords {
+    let key = ScopedVariant(variant: variant, scope: scope)
+    return resolved.withLock { known in
+      if let words = known[key] { return words }
+      let words = resolve(variant, for: scope)
+      known[key] = words
+      return words
+    }
+  }
+
+  private func resolve(_ variant: String, for scope: AdviceScope) -> RuleWords {
     guard var words = texts.words[variant] ?? texts.words[variants[0]] else {
       preconditionFailure("texts/rules has no words for the variant '\(variant)'")
     }
-    if words.title.contains(where: AdviceTemplate.hasDirective) {
-      words.title = scope().explanation(words.title)
-    }
-    if words.text.contains(where: AdviceTemplate.hasDirective) {
-      words.text = scope().explanation(words.text)
-    }
+    words.title = scope.explanation(words.title)
+    words.text = scope.explanation(words.text)
     if words.advice.contains(where: { $0.contains(where: AdviceTemplate.hasDirective) }) {
-      words.advice = words.advice.map(scope().advice).filter { !$0.isEmpty }
+      words.advice = words.advice.map(scope.advice).filter { !$0.isEmpty }
     }
     return words
   }

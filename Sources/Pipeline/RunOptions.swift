@@ -64,7 +64,7 @@ package struct RunOptions: Sendable {
   package let streams = FollowedStreams()
   /// Whether secrets are redacted in the output.
   package var redacts = true
-  /// The number of threads: one runs the analysis, and the others read ahead.
+  /// The number of threads: one runs the rules while the others read ahead, and then all judge the services.
   package var threads = 1
   /// The size of one read in bytes.
   package var readSize = 128 * 1024

@@ -71,7 +71,7 @@ package final class ClusterState {
   package let logBreaks: LogBreaks
   package let observations: NodeObservations
   /// One bit for each log that `coverage` was asked about.
-  var askedLogs: UInt32 = 0
+  var askedLogs = UInt32.max
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///
@@ -381,6 +381,9 @@ package final class ClusterState {
     // The report reads every service, and needs the memory.
     views.cache.close()
   }
+
+  /// True after `finish`, when no query changes anything, so that several threads can read the histories.
+  package var isFinished: Bool { views.cache.isClosed }
 
   /// The time at which a gRPC client last registered a service that it already published, according to the node with
   /// its connection.

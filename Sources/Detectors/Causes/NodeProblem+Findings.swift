@@ -49,9 +49,11 @@ extension NodeProblemFinder {
     let all = problems.all
     guard let span = operation.span else { return nil }
     if let reconnectedAt = lag.reconnectedAt {
-      let earlier = all.indices.filter { all[$0].blocksChanges && all[$0].began <= span.to }
-      return earlier.last { all[$0].began <= reconnectedAt + Tolerance.reconnectBeforeLoss }
-        ?? earlier.last
+      func last(begunBy time: Instant) -> Int? {
+        all.indices.last { all[$0].began <= time && all[$0].blocksChanges }
+      }
+      return last(begunBy: min(span.to, reconnectedAt + Tolerance.reconnectBeforeLoss))
+        ?? last(begunBy: span.to)
     }
     let fitting = problems.blocking([.distro, .raft], at: span.to).filter {
       all[$0].canDelay(channel) && all[$0].blockage.holdsUp(from: span.to, to: end)

@@ -73,6 +73,10 @@ extension NodeProblemFinder {
         of: stuck.filter { $0.affected == [node] && !follows($0, on: node) },
         maxGapMs: cluster.tolerance(at: now).oneFault)
     }
+    let relevant = findings.borrowed.filter {
+      [.memberFlapping, .syncFailed, .raftMemberMissing].contains($0.rule)
+        || $0.isLoggedError && $0.logged?.event == .raftExcluded
+    }
     // A node that is stuck for long can take the majority away from one that is stuck briefly.
     for run in runs.sorted(by: { Self.durationMs($0) > Self.durationMs($1) }) {
       let node = run[0].affected[0]
@@ -81,7 +85,7 @@ extension NodeProblemFinder {
         !isAheadOfUpgrade(node, at: own[0].began)
       else { continue }
       var one = NodeProblem(of: [node], .likely, over: own)
-      let signs = signs(of: node, during: one, findings)
+      let signs = signs(of: node, during: one, relevant)
       // These have a problem of their own, if they last.
       guard signs[.isMissed] != true, signs[.isOutsideGroup] != true else { continue }
       one.port = Int(own[0].measured[.port] ?? 0)
@@ -238,7 +242,7 @@ extension NodeProblemFinder {
   private func follows(_ finding: Finding, on node: NodeID) -> Bool {
     found.borrowed.contains {
       // The closed Raft port of one node says nothing about that of another.
-      $0.signs[.isMissed] != false && !$0.isMild && $0.blockage.explains([.raft], at: finding.began)
+      $0.blockage.explains([.raft], at: finding.began) && $0.signs[.isMissed] != false && !$0.isMild
         && $0.mayEnd(finding, [.raft]) && !($0.isFirstStart && finding.healed == false)
         && ($0.involves(anyOf: [node]) || $0.stopsGroup(finding, among: found))
     }

@@ -20,15 +20,17 @@ extension ErrorFacts {
     let isPassing =
       logged.isBrief || error.measured[.count] ?? 1 < Self.manyFailedPushes
       || isPushTimeout && error.opener?.log == .namingPush
-    return isPassing && context.others.pushFailures(on: state.node, around: error).isEmpty
+    return isPassing && !context.others.hasPushFailure(on: state.node, around: error)
   }
 
   /// True if `push-failed` reports the subscribers of an error up to its last line, and all their failures have ended.
   var isOfEndedPushFailures: Bool {
     guard isPushFailure else { return false }
-    let failures = context.others.pushFailures(on: state.node, around: error)
-    return failures.allSatisfy { $0.healed == true }
-      && failures.contains { error.ended <= $0.ended + LoggedErrorRules.near }
+    let (others, node) = (context.others, state.node)
+    return !others.hasPushFailure(on: node, around: error) { $0.healed != true }
+      && others.hasPushFailure(on: node, around: error) {
+        error.ended <= $0.ended + LoggedErrorRules.near
+      }
   }
 
   /// True if some pushes of the node arrived, and its logs are more than an excerpt that was chosen for the failures.

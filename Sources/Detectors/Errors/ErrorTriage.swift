@@ -15,8 +15,8 @@ package struct ErrorTriage {
     _ standing: [Finding], beside judged: [Finding], problems: [NodeProblem],
     _ clusterState: ClusterState
   ) {
-    findings = standing.borrowed.filter { $0.logged == nil }
-    var episodes = standing.borrowed.filter { $0.logged != nil }
+    findings = standing.borrowed.filter { !$0.isLoggedError }
+    var episodes = standing.borrowed.filter { $0.isLoggedError }
     guard !episodes.isEmpty else { return }
     let context = ErrorContext(
       episodes, standing: findings, judged: judged, problems: problems, clusterState)

@@ -11,7 +11,7 @@ package struct LoggedErrorRules: UntimedDetector {
   /// The patterns that events refer to by index.
   var patterns: PatternSet?
 
-  private struct EpisodeKey: Hashable {
+  private struct EpisodeKey: IntegerKey {
     var pattern: Int
     /// Index of the reason's pattern, if the reason is a fault in its own right.
     var reason: Int?
@@ -19,11 +19,17 @@ package struct LoggedErrorRules: UntimedDetector {
     var name: NameID
     var instance: InstanceID
 
-    /// Packs the fields, because each `combine` is a call and every error line is looked up.
-    func hash(into hasher: inout Hasher) {
-      hasher.combine(pattern << 40 ^ (reason ?? 0) << 16 ^ Int(node.rawValue))
-      hasher.combine(UInt64(name.rawValue) << 32 | UInt64(instance.rawValue))
+    var bits: UInt64 {
+      let kind = pattern << 40 ^ (reason ?? 0) << 16 ^ Int(node.rawValue)
+      return UInt64(truncatingIfNeeded: kind) &* 0x1_0001 ^ instance.key(with: name)
     }
+  }
+  /// The errors that have the same definitions, which they share.
+  private struct ErrorKind: Hashable {
+    var pattern: Int
+    var reason: Int?
+    var version: String
+    var isFlapping, isFromOutsider, namesInstance: Bool
   }
   private struct GroupOnNode: Hashable {
     var group: NameID
@@ -368,6 +374,7 @@ package struct LoggedErrorRules: UntimedDetector {
     // Applications do not count for servers, nor servers for applications.
     let applications = Set(all.filter { $0.note.event.log == .client }.map(\.key.node))
     for one in all { moments[moment(one.key, one.episode), default: []].insert(one.key.node) }
+    var prototypes: [ErrorKind: LoggedError] = [:]
     // The entries are large, so their indices are sorted instead.
     let ranks = all.map { ($0.episode.began, $0.key.node, $0.key.pattern, $0.key.name.rawValue) }
     return all.indices.sorted { ranks[$0] < ranks[$1] }.compactMap { index in
@@ -376,7 +383,8 @@ package struct LoggedErrorRules: UntimedDetector {
       for shift: Int64 in [-1, 1] { nodes.formUnion(moments[moment(key, episode, shift)] ?? []) }
       return finding(
         key, episode, details,
-        on: Int64(nodes.count { applications.contains($0) == applications.contains(key.node) }))
+        on: Int64(nodes.count { applications.contains($0) == applications.contains(key.node) }),
+        &prototypes)
     }
   }
 
@@ -387,7 +395,8 @@ package struct LoggedErrorRules: UntimedDetector {
   }
 
   private func finding(
-    _ key: EpisodeKey, _ episode: LogEpisode, _ details: ErrorEpisode, on nodes: Int64
+    _ key: EpisodeKey, _ episode: LogEpisode, _ details: ErrorEpisode, on nodes: Int64,
+    _ prototypes: inout [ErrorKind: LoggedError]
   ) -> Finding? {
     // A line belongs to the version that wrote it.
     let ran = versions[key.node] ?? (details.event.log.isServerLog ? commonVersion : [])
@@ -451,9 +460,16 @@ package struct LoggedErrorRules: UntimedDetector {
     {
       finding.healed = true
     }
-    finding.logged = LoggedError(
-      definition, errorDefinition, because: why, fields: details.fields,
+    let kind = ErrorKind(
+      pattern: key.pattern, reason: why == nil ? nil : details.reason, version: version,
+      isFlapping: details.isFlapping, isFromOutsider: details.isFromOutsider,
       namesInstance: !details.event.instance.isNone)
+    finding.logged =
+      prototypes[kind]
+      ?? LoggedError(
+        definition, errorDefinition, because: why, fields: [:], namesInstance: kind.namesInstance)
+    prototypes[kind] = finding.logged
+    finding.logged?.placeholders = details.fields
     if definition?.declaredError == nil {
       finding.logged?.shape = "\(key.pattern) \(key.name.rawValue)"
     }

@@ -5,38 +5,55 @@ import Primitives
 final class OtherFindingsIndex {
   /// For each record, the highest severity of a finding that cites it.
   private var citing: [RecordRef: Severity] = [:]
-  private var byNode: [NodeID: (findings: [Finding], periods: PeriodIndex)] = [:]
+  /// The findings about the health of each node.
+  private var byNode: [NodeID: FindingsByTime] = [:]
+  /// The `push-failed` findings of each node by subscriber, and all of them under an empty name.
+  private var failedPushes: [NodeID: [String: FindingsByTime]] = [:]
+
+  private struct FindingsByTime {
+    let all: [Finding]
+    let periods: PeriodIndex
+
+    init(_ all: [Finding]) {
+      self.all = all
+      periods = PeriodIndex(all.borrowed.map { ($0.began, $0.ended) })
+    }
+
+    /// Whether a finding at the time of an error satisfies a condition.
+    func contains(around error: Finding, where isWanted: (Finding) -> Bool) -> Bool {
+      let margin = LoggedErrorRules.near
+      return periods.indices(begunBy: error.ended + margin, lastingUntil: error.began - margin)
+        .contains { all.borrowed.withElement(at: $0, isWanted) }
+    }
+  }
 
   init(_ findings: [Finding]) {
-    var lists: [NodeID: [Finding]] = [:]
-    for finding in findings {
+    var ofNodes: [NodeID: [Finding]] = [:]
+    var ofPushes: [NodeID: [String: [Finding]]] = [:]
+    findings.borrowed.visit { finding in
       for line in finding.evidence {
         citing[line.ref] = max(citing[line.ref] ?? .info, finding.severity)
       }
-      guard finding.rule.descriptor.topic == .nodes || finding.rule == .pushFailed else { continue }
+      guard finding.rule.descriptor.topic == .nodes || finding.rule == .pushFailed else { return }
       for node in Set(finding.affected + [finding.from, finding.to]) {
-        lists[node, default: []].append(finding)
+        guard finding.rule == .pushFailed else {
+          ofNodes[node, default: []].append(finding)
+          continue
+        }
+        for host in Set(["", finding.key]) {
+          ofPushes[node, default: [:]][host, default: []].append(finding)
+        }
       }
     }
-    byNode = lists.mapValues { ($0, PeriodIndex($0.map { ($0.began, $0.ended) })) }
+    byNode = ofNodes.mapValues(FindingsByTime.init)
+    failedPushes = ofPushes.mapValues { $0.mapValues(FindingsByTime.init) }
   }
 
-  /// The node's findings at the time of an error that satisfy a condition.
-  private func findings(on node: NodeID, around error: Finding, where isWanted: (Finding) -> Bool)
-    -> [Finding]
-  {
-    guard let (all, periods) = byNode[node] else { return [] }
-    let margin = LoggedErrorRules.near
-    return periods.overlapping(from: error.began - margin, to: error.ended + margin)
-      .filter { all.borrowed.withElement(at: $0, isWanted) }.map { all[$0] }
-  }
-
-  /// The `push-failed` findings of the node at the time of an error, about the subscriber that it names, if any.
-  func pushFailures(on node: NodeID, around error: Finding) -> [Finding] {
-    let host = error.key.prefix { $0 != "," }
-    return findings(on: node, around: error) {
-      $0.rule == .pushFailed && (host.isEmpty || host == $0.key)
-    }
+  /// Whether the node has such a `push-failed` finding at the time of an error, about the subscriber that it names, if any.
+  func hasPushFailure(
+    on node: NodeID, around error: Finding, where isWanted: (Finding) -> Bool = { _ in true }
+  ) -> Bool {
+    failedPushes[node]?[error.subscriber]?.contains(around: error, where: isWanted) == true
   }
 
   /// True for an error that is over, and only says that a member without logs was away while the node had lost it.
@@ -45,11 +62,11 @@ final class OtherFindingsIndex {
       let node = error.affected.first
     else { return false }
     let hosts = [error.detail, error.key, logged.peer].map { $0.prefix { $0 != ":" } }
-    return !findings(on: node, around: error) { loss in
+    return byNode[node]?.contains(around: error) { loss in
       loss.rule == .memberFlapping && loss.to.isNone && loss.healed == true && !loss.detail.isEmpty
         && hosts.contains(loss.detail.prefix { $0 != ":" })
         && error.began >= loss.began - LoggedErrorRules.near && error.ended <= loss.ended
-    }.isEmpty
+    } == true
   }
 
   /// True if another finding covers the error: it cites the line, or its rule handles such lines for the same node
@@ -62,11 +79,18 @@ final class OtherFindingsIndex {
       return true
     }
     guard let event = logged.event, let node = error.affected.first else { return false }
-    return !findings(on: node, around: error) { other in
+    func covers(_ other: Finding) -> Bool {
       other.severity >= error.severity && other.rule.descriptor.events.contains(event)
-        && (other.rule != .pushFailed || error.key.prefix { $0 != "," } == other.key)
         && (error.detail.isEmpty || other.detail == error.detail
           || !error.to.isNone && [other.from, other.to].contains(error.to))
-    }.isEmpty
+    }
+    if byNode[node]?.contains(around: error, where: covers) == true { return true }
+    guard Rule.pushFailed.descriptor.events.contains(event) else { return false }
+    return hasPushFailure(on: node, around: error) { $0.key == error.subscriber && covers($0) }
   }
+}
+
+extension Finding {
+  /// The host that an error about a push names; empty if it names none.
+  fileprivate var subscriber: String { String(key.prefix { $0 != "," }) }
 }

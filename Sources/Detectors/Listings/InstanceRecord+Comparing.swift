@@ -10,8 +10,9 @@ extension InstanceRecord {
   }
 
   private func difference(at time: Instant, on index: Int) -> WrongListing.Kind? {
-    let (stage, step) = (stages[time], tracks[index].step(at: time))
+    let stage = stages[time]
     guard let shouldBeListed = stage.kind.shouldBeListed else { return nil }
+    let step = tracks[index].step(at: time)
     guard shouldBeListed else { return step.state.isListed == true ? .stale : nil }
     // Nobody should list an instance that a request outside the logs took offline.
     if stage.kind != .online, step.state != .online, mayBeOffline(at: time, missingOn: index) {

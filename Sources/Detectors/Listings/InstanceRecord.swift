@@ -111,16 +111,17 @@ package struct InstanceRecord {
   }
 
   private mutating func addRequestsToStages() {
-    for operation in requests.lazy.map(\.operation)
-    where operation.kind == .online && operation.status < 400 && operation.miss == nil {
-      guard let stage = stage(of: operation), let from = operation.span?.to,
+    for request in requests where request.operation.kind == .online {
+      let operation = request.operation
+      guard operation.status < 400, operation.miss == nil, let stage = stage(of: operation),
+        let from = operation.span?.to,
         stages[from].kind.shouldBeListed == true
       else { continue }
       stages.set(stage, from: from, to: stages.all.first { $0.from > from }?.from ?? .distantFuture)
     }
-    let byID = Dictionary(requests.map { ($0.operation.id, $0.operation) }) { first, _ in first }
+    let byID = Dictionary(firstOf: requests.map { ($0.operation.id, $0) })
     for (id, period) in removals {
-      guard let operation = byID[id], let stage = stage(of: operation) else { continue }
+      guard let request = byID[id], let stage = stage(of: request.operation) else { continue }
       stages.set(stage, from: period.lowerBound, to: period.upperBound)
     }
   }

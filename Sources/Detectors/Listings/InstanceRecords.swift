@@ -6,9 +6,11 @@ package import Primitives
 /// The wrong listings, the tasks, `status` and the metrics all read these.
 package final class InstanceRecords {
   /// All that the lines of a gRPC client say about its instance.
-  struct Place: Hashable {
+  struct Place: IntegerKey {
     var service: ServiceID
     var host: NameID
+
+    var bits: UInt64 { service.key(with: host) }
   }
 
   package let history: ClusterHistory
@@ -45,6 +47,14 @@ package final class InstanceRecords {
     }
   }
 
+  private init(_ history: ClusterHistory, like other: InstanceRecords) {
+    (self.history, results, resultsByPlace) = (history, other.results, other.resultsByPlace)
+    (archived, archiveIndices) = (other.archived, other.archiveIndices)
+  }
+
+  /// The same records with caches of their own, for another thread.
+  package func detached() -> InstanceRecords { InstanceRecords(history.detached(), like: self) }
+
   func place(_ subject: Finding.Subject) -> Place {
     let names = cluster.names
     guard subject.instance.isNone else {
@@ -57,6 +67,7 @@ package final class InstanceRecords {
   /// - Complexity: One replay per node, unless the last call was for the same service
   package func service(_ id: ServiceID) -> ServiceHistory {
     if let lastService, lastService.service == id { return lastService }
+    history.lives.limitCache()
     let made = history.of(id)
     lastService = made
     return made
@@ -91,13 +102,15 @@ package final class InstanceRecords {
     }
     let own = near.borrowed.filter { isAbout($0.operation, key, life) }.sorted(
       on: { $0.operation.span?.from ?? .distantPast }, by: <)
-    let writes = near.map(\.operation).filter { write in
-      write.status < 400
-        && write.candidates.contains { $0.kind == .online && isAbout($0.instance, $0.client, key) }
+    let writes = near.filter { write in
+      write.operation.status < 400
+        && write.operation.candidates.borrowed.contains {
+          $0.kind == .online && isAbout($0.instance, $0.client, key)
+        }
     }
     return record(
       service(key.service).history(of: key), life, requests: own,
-      possibleOnlines: writes.compactMap(\.span?.from).sorted())
+      possibleOnlines: writes.compactMap { $0.operation.span?.from }.sorted())
   }
 
   private func record(

@@ -6,44 +6,14 @@ extension ListingTable {
   /// For each row, the index of the finding that reports it.
   package func reporters(among findings: [Finding]) -> [Int?] {
     guard !rows.isEmpty else { return [] }
-    let candidates = findings.borrowed.indices {
-      $0.severity >= .notice && $0.calls == nil && $0.logged == nil && $0.rule != .serviceEmpty
-    }
-    let all = findings.borrowed
-    let byPlace = Dictionary(grouping: candidates) { all.withElement(at: $0) { place($0.subject) } }
-    let malfunctions = candidates.filter {
-      all.withElement(at: $0) { $0.rule == .deadConnection || $0.rule == .copyFailed }
-    }
-    return rows.borrowed.map { row in
-      let own = malfunctions.first { all.withElement(at: $0) { $0.isMalfunction(behind: row) } }
-      if let own { return own }
-      let near = (byPlace[Place(service: row.key.service, host: row.key.host)] ?? []).filter {
-        all.withElement(at: $0) { reports($0, row) }
-      }
-      return near.first { findings[$0].rule == .wrongListing }
-        ?? near.max { findings[$0].severity < findings[$1].severity }
-    }
-  }
-
-  private func reports(_ finding: Finding, _ row: WrongListing) -> Bool {
-    let margin = Tolerance(isV1: true).lag
-    guard finding.began - margin <= row.to ?? history.moment else { return false }
-    let isAtSameTime = row.from <= finding.ended + margin
-    if let own = finding.listing {
-      return own.kind == row.kind && own.key == row.key && isAtSameTime
-    }
-    let isOfRequest = row.operations.contains {
-      cluster.operations[$0].opener.evidence == finding.opener?.ref
-    }
-    return isOfRequest
-      || isAtSameTime && !row.key.host.isNone && finding.severity >= .warning
-        && finding.verdict >= .likely
+    let reporters = ListingReporters(findings, source)
+    return rows.borrowed.map { reporters.index(for: $0) }
   }
 
   /// The findings for the rows that no other rule reports, or that go on without being a task.
   package func findings(besides others: [Finding], issues: [UnresolvedIssue]) -> [Finding] {
     let tasks = Set(issues.filter { $0.kind == .stillShown }.map { place($0.subject) })
-    let unreported = zip(rows, reporters(among: others)).filter { row, reporter in
+    func isUnreported(_ row: WrongListing, by reporter: Int?) -> Bool {
       guard row.isCertain else { return false }
       guard row.to == nil else { return reporter == nil }
       if row.kind == .stale, tasks.contains(Place(service: row.key.service, host: row.key.host)) {
@@ -57,7 +27,8 @@ extension ListingTable {
     }
     var episodes: [[WrongListing]] = []
     var latest: [InstanceKey: Int] = [:]
-    for (row, _) in unreported {
+    for (row, reporter) in zip(rows, reporters(among: others))
+    where isUnreported(row, by: reporter) {
       if let index = latest[row.key],
         episodes[index].reversed().contains(where: {
           $0.kind == row.kind && row.from <= ($0.to ?? row.from) + Tolerance.retryGap
@@ -86,7 +57,7 @@ extension ListingTable {
       began: first.from, ended: rows.map { $0.to ?? history.moment }.max() ?? first.from,
       healed: open.isEmpty)
     (finding.listing, finding.subject, finding.measured) = (
-      first, subject(of: first.key), [.lastedMs: longest]
+      first, subject(of: first), [.lastedMs: longest]
     )
     finding.affected = open.isEmpty ? byNode.keys.sorted() : open.map(\.node).sorted()
     (finding.opener, finding.evidence) = (first.evidence.first, first.evidence)
@@ -104,29 +75,19 @@ extension ListingTable {
 
   /// True if a node let its copy of a connection expire while the provider stayed connected to another node.
   private func isExpiredCopy(_ row: WrongListing, _ droppedCopies: [Finding]) -> Bool {
-    guard let life = history.lives.life(of: row.key), !life.connections.isEmpty,
-      life.stages[row.from].kind != .reconnecting
-    else { return false }
-    return droppedCopies.contains {
+    guard row.connection?.isReconnecting == false else { return false }
+    return droppedCopies.borrowed.contains {
       $0.to == row.node && $0.began <= row.from && row.from <= $0.ended + Tolerance.listRebuild
     }
   }
 
   /// The instance or, if no line names its port, its provider's last connection.
-  private func subject(of key: InstanceKey) -> Finding.Subject {
+  private func subject(of row: WrongListing) -> Finding.Subject {
+    let key = row.key
     if let instance = cluster.names.knownInstance(key.service, key.address) {
       return Finding.Subject(service: key.service, instance: instance)
     }
-    return Finding.Subject(
-      service: key.service, client: history.lives.life(of: key)?.connections.last ?? key.client)
-  }
-}
-
-extension Finding {
-  fileprivate func isMalfunction(behind row: WrongListing) -> Bool {
-    guard began - Tolerance.usualSync <= row.from, row.from <= ended else { return false }
-    return rule == .deadConnection && row.mechanism == .deadConnection
-      || rule == .copyFailed && row.mechanism == .copyFailed && subject.service == row.key.service
+    return Finding.Subject(service: key.service, client: row.connection?.last ?? key.client)
   }
 }
 

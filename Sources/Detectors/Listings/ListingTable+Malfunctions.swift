@@ -26,7 +26,7 @@ extension ListingTable {
         for index in own { all[index].variant = .alive }
       }
       all.removeAll { finding in
-        guard finding.logged != nil, let line = finding.opener else { return false }
+        guard finding.isLoggedError, let line = finding.opener else { return false }
         return line.log == .namingPush && line.node == silence.node
           && (silence.began...silence.last.at).contains(line.at)
       }
@@ -41,7 +41,7 @@ extension ListingTable {
   }
 
   private func isRestated(_ finding: Finding, by malfunctions: [Finding]) -> Bool {
-    guard finding.rule == .pushFailed || finding.logged != nil, let line = finding.opener else {
+    guard finding.rule == .pushFailed || finding.isLoggedError, let line = finding.opener else {
       return false
     }
     return malfunctions.contains { one in
@@ -49,7 +49,7 @@ extension ListingTable {
       guard one.rule == .deadConnection, line.log == .namingPush,
         (one.began...one.ended).contains(line.at)
       else { return false }
-      return finding.logged != nil
+      return finding.isLoggedError
         || one.instances.contains {
           cluster.names.text($0.key.host) == IPAddress.canonical(finding.key)
         }
@@ -61,7 +61,7 @@ extension ListingTable {
   /// One finding for the hosts that were silent together, except those that are known to be only subscribers.
   private var deadConnections: [Finding] {
     let each = history.lives.deadConnections.compactMap { silence -> Finding? in
-      let keys = history.lives.lives(at: silence.host).filter {
+      let keys = history.lives.lives(at: .host(silence.host)).filter {
         $0.stages[silence.overdue].kind == .unresponsive
       }.map(\.key)
       guard !keys.isEmpty || !history.lives.showsRegistrations(of: silence) else { return nil }
@@ -92,33 +92,8 @@ extension ListingTable {
 
   // MARK: failed copies
 
-  /// The copies that no retry repaired; a restart of the receiver ends one too.
-  private var lastingCopies: [(copy: FailedChanges.Copy, service: ServiceID, end: Instant?)] {
-    cluster.failedChanges.copies.compactMap { copy in
-      let restart = cluster.restarts(of: copy.line.node).first { $0.at > copy.line.at }?.at
-      let end = [copy.end, restart].compactMap(\.self).min()
-      guard (end ?? history.moment) - copy.line.at > Tolerance().lag,
-        cluster.coverage.has(.namingServer, on: copy.line.node),
-        let service = history.lives.service(of: copy)
-      else { return nil }
-      return (copy, service, end)
-    }
-  }
-
-  /// The rows for the instances that a batch added; no line has their addresses.
-  var rowsOfFailedBatches: [WrongListing] {
-    lastingCopies.filter(\.copy.isOfBatch).map { copy, service, end in
-      var key = InstanceKey(service, client: copy.client, cluster.names)
-      (key.host, key.client) = (.none, copy.client)
-      return WrongListing(
-        kind: .missing, key: key, node: copy.line.node, from: copy.line.at, to: end,
-        isCertain: true,
-        mechanism: .copyFailed, origin: copy.line.at, evidence: [copy.line])
-    }
-  }
-
   private var failedCopies: [Finding] {
-    let each = lastingCopies.map { copy, service, end in
+    let each = history.lastingCopies.map { copy, service, end in
       Finding(
         rule: .copyFailed, severity: .critical, verdict: .likely, began: copy.line.at,
         ended: end ?? history.moment, healed: end != nil,
@@ -137,15 +112,7 @@ extension ListingTable {
   private static let minLateCount = 3
 
   private func lateSyncs(besides others: [Finding]) -> [Finding] {
-    let faults = cluster.servers.map { node in
-      PeriodSet(
-        closed: history.problems.filter { $0.nodes.contains(node) && !$0.isMild }.compactMap {
-          $0.blockage.window(for: [.distro, .logs])
-        })
-    }
-    let each = records.borrowed.map { $0.life.map { lateChanges(of: $0, except: faults) } ?? [] }
-      .flatMap(\.self)
-    return NodeProblemFinder.runs(of: each, maxGapMs: Tolerance.retryGap).compactMap { run in
+    NodeProblemFinder.runs(of: lateChanges, maxGapMs: Tolerance.retryGap).compactMap { run in
       let count = Set(run.map(\.opener)).count
       guard count >= Self.minLateCount, run.contains(where: { $0.healed == true }) else {
         return nil
@@ -171,36 +138,31 @@ extension ListingTable {
     }
   }
 
-  /// A finding for each change that took longer than a retry and a verification from one sound node to another.
-  private func lateChanges(of life: ProviderLife, except faults: [PeriodSet]) -> [Finding] {
-    func isSound(_ node: NodeID, from: Instant, to: Instant) -> Bool {
-      let index = Int(node.rawValue) - 1
-      return !faults[index].overlaps(from: from, through: to) && history.begins[index] <= from
-        && history.nodes[index].isMember(at: to) && history.nodes[index].isRunning(at: to)
+}
+
+extension ClusterHistory {
+  /// The copies that no retry repaired; a restart of the receiver ends one too.
+  fileprivate var lastingCopies: [(copy: FailedChanges.Copy, service: ServiceID, end: Instant?)] {
+    cluster.failedChanges.copies.compactMap { copy in
+      let restart = cluster.restarts(of: copy.line.node).first { $0.at > copy.line.at }?.at
+      let end = [copy.end, restart].compactMap(\.self).min()
+      guard (end ?? moment) - copy.line.at > Tolerance().lag,
+        cluster.coverage.has(.namingServer, on: copy.line.node),
+        let service = lives.service(of: copy)
+      else { return nil }
+      return (copy, service, end)
     }
-    return life.stages.all.map(\.value).flatMap { stage -> [Finding] in
-      guard [.registered, .deregistered, .disconnected].contains(stage.kind), let line = stage.line
-      else { return [] }
-      let isV1 = cluster.state(of: line.node).isV1(at: line.at)
-      // From 2.0 on, a node does not send an HTTP instance for which it is not responsible.
-      guard isV1 || !life.connections.isEmpty else { return [] }
-      let due = stage.since + Tolerance(isV1: isV1).split
-      let before: ProviderLife.Holding.State = stage.kind == .registered ? .absent : .held
-      guard due < history.moment, life.stages[due].since == stage.since
-      else { return [] }
-      return zip(cluster.servers, life.knownCopies ?? life.holdings).compactMap { node, holdings in
-        let next = holdings.all.first { $0.from > stage.since && $0.value.state != before }
-        guard node != line.node, holdings[stage.since].state == before,
-          holdings[due].replacedAt == nil, next?.from ?? history.moment > due,
-          next.map({ $0.value.line != nil }) ?? (life.stages.last.since == stage.since),
-          isSound(node, from: stage.since, to: due), isSound(line.node, from: stage.since, to: due)
-        else { return nil }
-        return Finding(
-          rule: .syncBehind, severity: .critical, verdict: .likely, began: stage.since,
-          ended: next?.from ?? history.moment,
-          healed: next != nil, from: line.node, affected: [line.node, node],
-          evidence: [line] + [next?.value.line].compactMap(\.self), opener: line)
-      }
+  }
+
+  /// The rows for the instances that a batch added; no line has their addresses.
+  var rowsOfFailedBatches: [WrongListing] {
+    lastingCopies.filter(\.copy.isOfBatch).map { copy, service, end in
+      var key = InstanceKey(service, client: copy.client, cluster.names)
+      (key.host, key.client) = (.none, copy.client)
+      return WrongListing(
+        kind: .missing, key: key, node: copy.line.node, from: copy.line.at, to: end,
+        isCertain: true,
+        mechanism: .copyFailed, origin: copy.line.at, evidence: [copy.line])
     }
   }
 }

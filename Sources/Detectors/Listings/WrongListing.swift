@@ -69,6 +69,8 @@ package struct WrongListing: Sendable {
   package var drop: Drop?
   /// When the fault struck: for an old connection, the time of the reconnect.
   var origin: Instant
+  /// The last connection of a gRPC provider, and whether it was between two connections when the row began.
+  var connection: (last: ClientID, isReconnecting: Bool)?
   /// The ids of the requests that the list contradicts, oldest first.
   package var operations: [Int] = []
   package var evidence: [Citation]

@@ -72,14 +72,17 @@ extension HeartbeatCollector.ObservedHeartbeat {
 }
 
 extension OperationResult {
-  /// Replaces the tally, also in the finding that reports the heartbeats as normal.
-  mutating func update(_ tally: HeartbeatTally) {
-    heartbeats = tally
+  /// The result with another tally, also in the finding that reports the heartbeats as normal.
+  func updated(_ tally: HeartbeatTally) -> OperationResult {
+    var findings = findings
     for index in findings.indices
     where findings[index].rule == .heartbeatAfterOffline && findings[index].variant == .normal {
       findings[index].measured[.beats] = Int64(tally.count)
       findings[index].ended = tally.last.at + NacosTiming.accessLogResolution
       findings[index].evidence = [Citation(operation.opener)] + tally.evidence
     }
+    return OperationResult(
+      operation: operation, effects: effects, differential: differential, findings: findings,
+      heartbeats: tally)
   }
 }

@@ -1,5 +1,5 @@
 package import Analysis
-package import Primitives
+import Primitives
 
 /// The log evidence about one operation, gathered once for the cause analysis and the findings.
 final class OperationFacts {
@@ -368,12 +368,25 @@ extension Citation? {
 }
 
 /// The evaluation of one operation: its per-node effects, candidate causes and findings.
-package struct OperationResult: Sendable {
-  package var operation: Operation
-  package var effects: [OperationEffect]
-  package var differential: [CandidateCause]
-  package var findings: [Finding]
-  @Boxed package var heartbeats: HeartbeatTally?
+///
+/// It is a class, because the records of instances and the report pass thousands of them around.
+package final class OperationResult: Sendable {
+  package let operation: Operation
+  package let effects: [OperationEffect]
+  package let differential: [CandidateCause]
+  package let findings: [Finding]
+  private let tally: Boxed<HeartbeatTally>
+
+  package var heartbeats: HeartbeatTally? { tally.wrappedValue }
+
+  init(
+    operation: Operation, effects: [OperationEffect], differential: [CandidateCause],
+    findings: [Finding], heartbeats: HeartbeatTally? = nil
+  ) {
+    (self.operation, self.effects) = (operation, effects)
+    (self.differential, self.findings) = (differential, findings)
+    tally = Boxed(wrappedValue: heartbeats)
+  }
 
   /// A hash of the findings, and of the effects of a request, for change detection.
   ///

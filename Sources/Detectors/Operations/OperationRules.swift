@@ -77,7 +77,7 @@ package struct OperationRules: Detector {
       guard !tally.goesOn(at: settled) else { continue }
       lastingOfflines[id] = nil
       if let index = results.lastIndex(where: { $0.operation.id == id }) {
-        results[index].update(tally)
+        results[index] = results[index].updated(tally)
       }
     }
     for id in next..<clusterState.operations.nextID {
@@ -114,7 +114,9 @@ package struct OperationRules: Detector {
   package func results(at clusterState: ClusterState) -> [OperationResult] {
     var all = results
     for (id, tally) in lastingTallies(until: clusterState.now + 1, clusterState) {
-      if let index = all.lastIndex(where: { $0.operation.id == id }) { all[index].update(tally) }
+      if let index = all.lastIndex(where: { $0.operation.id == id }) {
+        all[index] = all[index].updated(tally)
+      }
     }
     return all
   }
@@ -175,20 +177,19 @@ package struct OperationRules: Detector {
 
   /// Reduces a result's memory by interning its cause lists and dropping its transitions.
   private mutating func compacted(_ operationResult: OperationResult) -> OperationResult {
-    var operationResult = operationResult
+    var (effects, findings) = (operationResult.effects, operationResult.findings)
     // Only the evaluation needed these, and they take half of a result's memory.
-    for index in operationResult.effects.indices
-    where operationResult.effects[index].transition != nil {
-      operationResult.effects[index].transition = nil
+    for index in effects.indices where effects[index].transition != nil {
+      effects[index].transition = nil
     }
     let causes = lists.insert(operationResult.differential).memberAfterInsert
-    operationResult.differential = causes
-    for index in operationResult.findings.indices {
-      let own = operationResult.findings[index].alternatives
-      operationResult.findings[index].alternatives =
-        own == causes ? causes : lists.insert(own).memberAfterInsert
+    for index in findings.indices {
+      let own = findings[index].alternatives
+      findings[index].alternatives = own == causes ? causes : lists.insert(own).memberAfterInsert
     }
-    return operationResult
+    return OperationResult(
+      operation: operationResult.operation, effects: effects, differential: causes,
+      findings: findings, heartbeats: operationResult.heartbeats)
   }
 
   /// Evaluates one operation against the current cluster state.

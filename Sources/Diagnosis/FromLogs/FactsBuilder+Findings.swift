@@ -95,15 +95,18 @@ extension FactsBuilder {
   /// The decisions on all errors in the requested time range, including omitted ones.
   private func errorDecisions(_ triage: ErrorTriage) -> [Facts.ErrorDecision] {
     var totals: [Facts.ErrorDecision: Facts.ErrorDecision] = [:]
-    for error in [triage.findings, triage.omitted].joined()
-    where selection.includes(from: error.began, to: error.ended) {
-      guard let logged = error.logged, let rule = error.decidedBy else { continue }
+    func count(_ error: Finding) {
+      guard error.isLoggedError, selection.includes(from: error.began, to: error.ended),
+        let logged = error.logged, let rule = error.decidedBy
+      else { return }
       let reason = ["", logged.pattern].contains(logged.cause) ? [] : [logged.cause]
       let decision = Facts.ErrorDecision(
         node: error.affected.first.flatMap(node) ?? "", patterns: [logged.pattern] + reason,
         disposition: rule.disposition, rule: rule.name)
       totals[decision, default: decision].records += error.measured[.count] ?? 1
     }
+    triage.findings.borrowed.visit(count)
+    triage.omitted.borrowed.visit(count)
     let decisions = Array(totals.values)
     return decisions.sorted(on: { ($0.node, $0.patterns.joined(separator: " "), $0.rule) }, by: <)
   }

@@ -19,26 +19,31 @@ extension FactsBuilder {
   /// The rows to report, each with the index of its finding.
   func shownRows(of table: ListingTable, _ findings: [Finding]) -> [ShownRow] {
     guard comparesNodes else { return [] }
-    return zip(table.rows, table.reporters(among: findings)).filter { row, finding in
+    func isShown(_ row: WrongListing, finding: Int?) -> Bool {
       guard selection.includes(from: row.from, to: row.end), row.end >= retention.horizon else {
         return false
       }
       if finding != nil { return true }
       return !row.operations.isEmpty && (selection.hasAllRules || row.to == nil)
     }
+    return table.reporters(among: findings).enumerated().compactMap { row, finding in
+      table.rows.borrowed.withElement(at: row) { isShown($0, finding: finding) }
+        ? (row, finding) : nil
+    }
   }
 
-  func wrongListings(_ rows: [ShownRow], at moment: Instant, _ problems: NodeProblemIndex)
+  func wrongListings(_ shown: [ShownRow], of table: ListingTable, _ problems: NodeProblemIndex)
     -> [Facts.WrongListing]
   {
+    let (rows, moment) = (table.rows, table.history.moment)
     let lags = Dictionary(
       firstOf: facts.operations.borrowed.filter { $0.hasLag }.map { ($0.id, $0.effects) })
     let subscribers = Dictionary(
-      uniqueKeysWithValues: Set(rows.borrowed.map { $0.row.subscribers }).map {
+      uniqueKeysWithValues: Set(shown.map { rows[$0.row].subscribers }).map {
         ($0, $0.compactMap(name).sorted())
       })
     var subjects: [InstanceKey: Facts.Subject] = [:]
-    return rows.map { row, finding in
+    func convert(_ row: WrongListing, finding: Int?) -> Facts.WrongListing {
       let instance = subjects[row.key] ?? subject(of: row.key)
       subjects[row.key] = instance
       var made = Facts.WrongListing(row, instance, on: nodeName(row.node), at: moment)
@@ -51,18 +56,20 @@ extension FactsBuilder {
       made.subscribers = subscribers[row.subscribers, default: []]
       return made
     }
+    return shown.map { row, finding in
+      rows.borrowed.withElement(at: row) { convert($0, finding: finding) }
+    }
   }
 
   /// The histories to draw: the archived ones, and as many again of those with a wrong listing.
   ///
   /// With `--since` or `--until`, only those that were asked for, that `calls` went to, or that changed in that time.
-  func drawnRecords(of table: ListingTable, _ rows: [WrongListing], _ calls: [FailedCalls])
+  func drawnRecords(of table: ListingTable, _ rows: [ShownRow], _ calls: [FailedCalls])
     -> [InstanceRecord]
   {
-    let wrong = Set(rows.reversed().map(\.key).distinct.prefix(HistoryArchive.maxCount))
-    let all = table.records.compactMap { record -> InstanceRecord? in
-      guard record.key.client.isNone, !record.key.host.isNone else { return nil }
-      guard record.isArchived || wrong.contains(record.key) else { return nil }
+    let keys = rows.reversed().map { table.rows[$0.row].key }
+    let wrong = Set(keys.distinct.prefix(HistoryArchive.maxCount))
+    let all = table.records(archivedOrIn: wrong).map { record in
       var drawn = record
       drawn.tracks = table.history.withAllAbsences(record.tracks)
       return drawn

@@ -51,7 +51,8 @@ package final class FactsBuilder {
   private var lastCauses: CauseList = ([], [])
 
   private typealias CauseList = (given: [CandidateCause], converted: [Facts.Cause])
-  typealias ShownRow = (row: WrongListing, finding: Int?)
+  /// Indices into the rows of the table, and into the findings.
+  typealias ShownRow = (row: Int, finding: Int?)
 
   /// The results that the options select, before their evidence is numbered.
   private struct Shown {
@@ -100,7 +101,7 @@ package final class FactsBuilder {
     let concluded = withPodOutages(assessment)
     let standing = concluded.findings.borrowed.filter(retention.shows)
     let shown = select(from: assessment, results, standing: standing, problems: concluded.problems)
-    cite(shown, results)
+    cite(shown, results, assessment.listings)
     let consumerRecords = citeConsumerRecords(of: shown.records.map(\.key), shown.calls)
     numberEvidence(texts)
 
@@ -118,6 +119,7 @@ package final class FactsBuilder {
     if countsInstances { facts.instanceCounts = instanceCounts(table.source) }
     if answersQuestions { facts.registrations = registrations }
     recordOmitted(omittedHistoryCount, from: "timelines")
+    if comparesNodes { recordOmitted(table.omittedRowCount, from: "wrongListings") }
     recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
     facts.fillPorts(from: clusterState.ports)
     facts.setFindings(facts.findings)
@@ -134,7 +136,7 @@ package final class FactsBuilder {
     facts.operations = operations(at: shown.operations, in: results, index)
     facts.unresolvedIssues = unresolvedIssues(shown.issues, shown.problems)
     facts.retriedClicks = unresolvedIssues(shown.retriedClicks, shown.problems)
-    facts.wrongListings = wrongListings(shown.rows, at: table.history.moment, index)
+    facts.wrongListings = wrongListings(shown.rows, of: table, index)
     addMissingInstances(shown.problems)
   }
 
@@ -157,8 +159,8 @@ package final class FactsBuilder {
     findings += standing.borrowed.filter(selection.includes)
     truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
     var rows = shownRows(of: assessment.listings, findings)
-    truncate(&rows, "wrongListings", on: { $0.row.end }, by: >)
-    let calls = findings.compactMap(\.calls)
+    truncate(&rows, "wrongListings", on: { assessment.listings.rows[$0.row].end }, by: >)
+    let calls = findings.borrowed.filter { $0.isAboutCalls }.compactMap(\.calls)
     // Problems are derived from all node and link findings, including those that filters exclude.
     let problems = problems.filter(retention.shows).filter(selection.includes)
     return Shown(
@@ -166,7 +168,7 @@ package final class FactsBuilder {
       operations: listedOperations(among: places, in: results, findings),
       issues: assessment.issues.filter(selection.includes),
       retriedClicks: assessment.requests.retried.filter(selection.includes), rows: rows,
-      calls: calls, records: drawnRecords(of: assessment.listings, rows.map(\.row), calls))
+      calls: calls, records: drawnRecords(of: assessment.listings, rows, calls))
   }
 
   /// The indices of the operations that are listed individually; routine ones that no finding cites are only counted.
@@ -205,13 +207,13 @@ package final class FactsBuilder {
   }
 
   private func recordOmitted(_ count: Int, from list: String) {
-    if count > 0 { facts.omittedCounts[list] = count }
+    if count > 0 { facts.omittedCounts[list, default: 0] += count }
   }
 
   // MARK: evidence
 
   /// Cites the most important records first, so that they survive if the list is truncated.
-  private func cite(_ shown: Shown, _ results: [OperationResult]) {
+  private func cite(_ shown: Shown, _ results: [OperationResult], _ table: ListingTable) {
     evidence.maxCount = maxListLength
     for problem in shown.problems { evidence.cite(problem.evidence) }
     for issue in shown.issues + shown.retriedClicks { evidence.cite(issue.evidence) }
@@ -224,7 +226,7 @@ package final class FactsBuilder {
       for cause in finding.alternatives { evidence.cite(cause.evidence) }
     }
     for place in shown.operations { results.borrowed.withElement(at: place, cite) }
-    for (row, _) in shown.rows { evidence.cite(row.evidence) }
+    for (row, _) in shown.rows { evidence.cite(table.rows[row].evidence) }
     for track in shown.records.lazy.flatMap(\.tracks) {
       for step in track.steps { evidence.cite(step.evidence) }
     }

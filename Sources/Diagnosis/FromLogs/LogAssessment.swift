@@ -18,6 +18,7 @@ package struct LogAssessment {
     package var archive = HistoryArchive()
     /// Selects the services and hosts whose histories are wanted even if they are routine.
     package var isAsked: ((ServiceID, NameID) -> Bool)?
+    package var threads = 1
 
     package init() {}
   }
@@ -61,13 +62,19 @@ package struct LogAssessment {
     problems = context.comparesNodes ? found : []
     let history = ClusterHistory(clusterState, problems: problems)
     let records = InstanceRecords(history, archive: context.archive, results)
-    let requests = UnfinishedRequests(results, clusterState, records: records)
+    let threads = clusterState.isFinished ? context.threads : 1
+    // tools/check/check-threads verifies that these two only read what they share.
+    let (listings, requests) = WorkerThread.both(
+      { ListingTable(records, isAsked: context.isAsked, threads: threads) },
+      and: { [records = threads > 1 ? records.detached() : records] in
+        UnfinishedRequests(results, clusterState, records: records)
+      }, isAllowed: threads > 1)
+    self.listings = listings
     let detected = Self.excusingMaintenance(triage.findings, found)
     self.requests = requests
     issues =
       context.comparesNodes
       ? UnresolvedIssues.of(requests, detected, problems: problems, clusterState) : []
-    listings = ListingTable(records, isAsked: context.isAsked)
     let ofOperations = results.borrowed.filter { !$0.findings.isEmpty }.flatMap(requests.findings)
     func isUsable(_ finding: Finding) -> Bool {
       context.comparesNodes && !context.isRejected(finding) && !context.isDoubtful(finding)
@@ -76,7 +83,13 @@ package struct LogAssessment {
     let drops = listings.dropFindings(besides: issues)
     let others = listings.findings(besides: ofOperations + detected + malfunctions, issues: issues)
     listingFindings = malfunctions + (drops + others).filter(isUsable)
-    findings = listings.removingRestated(detected, by: malfunctions) + listingFindings
+    let rest = listings.removingRestated(detected, by: malfunctions)
+    // `+` would leave room for as many again.
+    var all: [Finding] = []
+    all.reserveCapacity(rest.count + listingFindings.count)
+    all += rest
+    all += listingFindings
+    findings = all
   }
 
   package var conclusions: Retention.Conclusions { (findings, problems, requests, issues) }

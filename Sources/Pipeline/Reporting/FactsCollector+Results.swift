@@ -21,6 +21,7 @@ extension FactsCollector {
     builder.listsAllCauses = plan.listsAllCauses
 
     var context = LogAssessment.Context()
+    context.threads = plan.threads
     context.isDoubtful = hasGuessedTime
     context.comparesNodes = rejected.allowsComparingNodes
     if !rejected.problems.isEmpty { context.isRejected = { !rejected.allows($0) } }

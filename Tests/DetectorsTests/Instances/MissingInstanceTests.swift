@@ -60,6 +60,33 @@ struct MissingInstanceTests {
       ])
   }
 
+  @Test(
+    "An instance that a node never loads keeps the rows of its last starts, with any number of threads",
+    arguments: [(starts: 8, omitted: 0), (starts: 30, omitted: 19)], [1, 3])
+  func repeatedStarts(_ expected: (starts: Int, omitted: Int), threads: Int) {
+    var scene = Self.scene()
+    for (host, service) in ["orders", "stock"].enumerated() {
+      let client = "\(Scenario.at(59).milliseconds)_10.0.1.\(host + 1)_40000"
+      scene.publish(service, client, owner: 1, at: 60)
+    }
+    let end = Double(expected.starts + 1) * 300
+    for start in stride(from: 300, to: end, by: 300) {
+      scene.life(3, .nodeStopping, at: start)
+      scene.life(3, .nodeStarting, at: start + 30)
+      scene.add(3, .alive, .namingServer, at: start + 31)
+      scene.life(3, .nodeStarted, at: start + 50)
+    }
+    for time in stride(from: 70, through: end, by: 10) {
+      let isDown = time > 300 && time.truncatingRemainder(dividingBy: 300) < 50 && time < end
+      for node in 1...(isDown ? 2 : 3) { scene.add(node, .alive, .namingServer, at: time) }
+    }
+    let history = ClusterHistory(scene.judged(to: end).clusterState, problems: [])
+    let table = ListingTable(InstanceRecords(history), threads: threads)
+    #expect(table.omittedRowCount == 2 * expected.omitted)
+    #expect(table.rows.count == 2 * (expected.starts - expected.omitted))
+    #expect(table.rows.suffix(2).allSatisfy { $0.to == nil && $0.mechanism == .notLoaded })
+  }
+
   @Test("A node whose log begins mid-run is not reported as lacking an instance")
   func partial() {
     var scene = Scenario()

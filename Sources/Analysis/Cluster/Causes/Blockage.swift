@@ -1,7 +1,7 @@
 package import Primitives
 
 /// Something that a node needs to work, and that a fault can block.
-package enum NodeChannel: CaseIterable, Sendable {
+package enum NodeChannel: CaseIterable, IntegerKey, Sendable {
   /// Member reports, forwarded requests and the copies of registrations.
   case distro
   case raft
@@ -20,6 +20,8 @@ package enum NodeChannel: CaseIterable, Sendable {
   case copies
   /// Offline states staying with their instances; they expire minutes after a client has moved.
   case offlineStates
+
+  package var bits: UInt64 { UInt64(unsafe unsafeBitCast(self, to: UInt8.self)) }
 
   /// True for an effect that comes so late that it is only a hint at its cause.
   package var isLingering: Bool { self == .copies || self == .offlineStates }

@@ -1,5 +1,9 @@
+import Primitives
+
 /// Something that was observed about some nodes during one period, and that says nothing yet about its cause.
-package enum NodeSign: CaseIterable, Sendable {
+package enum NodeSign: CaseIterable, IntegerKey, Sendable {
+  package var bits: UInt64 { UInt64(unsafe unsafeBitCast(self, to: UInt8.self)) }
+
   // MARK: a node's own evidence
 
   /// Its process ended: it logged a shutdown, or a new process began.

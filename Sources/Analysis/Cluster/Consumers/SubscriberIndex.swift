@@ -44,7 +44,7 @@ package final class SubscriberIndex {
 
   private func receivers(
     of service: ServiceID, on node: NodeID, during period: ClosedRange<Instant>, withEarlier: Bool
-  ) -> Set<NameID> {
+  ) -> [NameID] {
     guard cluster.state(of: node).isV1(at: period.lowerBound) else {
       return logged(service, on: node, during: period, withEarlier: withEarlier)
     }
@@ -53,31 +53,31 @@ package final class SubscriberIndex {
     byName.learn(names)
     let namesakes = byName.of(service, names).filter { names.group($0) == names.group(service) }
     guard namesakes.count(where: { cluster.viewsOfService[$0] != nil }) < 2 else { return [] }
-    return Set(namesakes.flatMap { logged($0, on: node, during: period, withEarlier: withEarlier) })
+    return namesakes.flatMap { logged($0, on: node, during: period, withEarlier: withEarlier) }
+      .distinct
   }
 
   private func logged(
     _ service: ServiceID, on node: NodeID, during period: ClosedRange<Instant>, withEarlier: Bool
-  ) -> Set<NameID> {
+  ) -> [NameID] {
     let (all, index) = (subscriptions(of: service), Int(node.rawValue) - 1)
     let (before, next) = cluster.pushLog.rounds(of: service, on: node, around: period.lowerBound)
     let from = withEarlier ? before?.at ?? .distantPast : period.lowerBound
     let hasRound = withEarlier || next.map { period.contains($0.at) } == true
-    var latest: [NameID: Instant] = [:]
+    var latest = IDMap<NameID, Instant>()
     for place in all[index].periods.indices(begunBy: period.upperBound, lastingUntil: from) {
       let (host, own) = all[index].all[place]
       if hasRound || own.from >= from { latest[host] = max(latest[host] ?? own.to, own.to) }
     }
     // A host that has subscribed on another node since its last push has moved there.
-    return Set(
-      latest.compactMap { host, lastPush in
-        let hasMoved =
-          withEarlier
-          && all.indices.contains {
-            $0 != index && all[$0].hasStart(of: host, after: lastPush, by: period.lowerBound)
-          }
-        return hasMoved ? nil : host
-      })
+    guard withEarlier else { return latest.keys }
+    return latest.keys { host, lastPush in
+      // No later start can lie before the period.
+      lastPush >= period.lowerBound
+        || !all.indices.contains {
+          $0 != index && all[$0].hasStart(of: host, after: lastPush, by: period.lowerBound)
+        }
+    }
   }
 
   private func subscriptions(of service: ServiceID) -> [Subscriptions] {

@@ -92,6 +92,8 @@ package struct Coverage {
   }
 
   /// The logs that were asked about since the last call; the tests compare them with what each rule declares.
+  ///
+  /// Nothing is recorded before the first call, so that several threads can ask.
   package func takeAskedLogs() -> [LogKind] {
     defer { cluster.askedLogs = 0 }
     return cluster.askedLogs == 0
@@ -115,7 +117,8 @@ package struct Coverage {
 
   @inline(__always)
   private func extent(of log: LogKind, on node: NodeID) -> LogExtent {
-    cluster.askedLogs |= 1 &<< UInt32(log.rawValue)
+    let bit: UInt32 = 1 &<< UInt32(log.rawValue)
+    if cluster.askedLogs & bit == 0 { cluster.askedLogs |= bit }
     return cluster.state(of: node).extent(of: log)
   }
 

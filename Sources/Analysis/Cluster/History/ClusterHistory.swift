@@ -35,7 +35,7 @@ package struct ClusterHistory {
   package let begins: [Instant]
   /// The time from which a live run can still compare the lists with the providers.
   package var horizon: Instant { cluster.historyBegin }
-  package let lives: ProviderLives
+  package private(set) var lives: ProviderLives
   private var requestsByHost: [NameID: [Int]] = [:]
   private var writes: [ServiceID: ServiceWrites] = [:]
   private var common = ServiceWrites()
@@ -81,6 +81,13 @@ package struct ClusterHistory {
         requestsByHost[operations.target(of: id).host(cluster.names), default: []].append(id)
       }
     }
+  }
+
+  /// The same history with caches of its own, for another thread.
+  package func detached() -> ClusterHistory {
+    var copy = self
+    copy.lives = ProviderLives(like: lives)
+    return copy
   }
 
   /// The ids of the writes to the known instances of a service at a host, oldest first.

@@ -11,7 +11,7 @@ package import Primitives
 // out more at the same time.
 
 /// An instance, as far as the lines identify it.
-package struct InstanceKey: Hashable, Sendable {
+package struct InstanceKey: IntegerKey, Sendable {
   package var service: ServiceID
   /// The instance's `ip:port`, or `.none` for a gRPC client whose port no line names.
   package var address = AddressID.none
@@ -19,6 +19,8 @@ package struct InstanceKey: Hashable, Sendable {
   package var host = NameID.none
   /// Set to tell one connection from the others of its host.
   package var client = ClientID.none
+
+  package var bits: UInt64 { service.key(with: host) ^ client.key(with: address) &* 0x1_0001 }
 
   package init(_ instance: InstanceID, _ names: SymbolTable) {
     service = names.service(instance)

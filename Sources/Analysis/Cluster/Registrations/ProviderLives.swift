@@ -31,8 +31,16 @@ package final class ProviderLives {
       ($0.began - $0.tolerance.detection)...(max($0.began, $0.ended) + Tolerance.recovery)
     })
   package let knowledge: Knowledge
-  private var byAddress: [AddressID: [ProviderLife]] = [:]
-  private var byHost: [NameID: [ProviderLife]] = [:]
+  /// The indices in the log of the entries that name each service.
+  private(set) lazy var entriesByService = Dictionary(grouping: log.entries.indices) {
+    log.entries[$0].service
+  }
+  /// The lives at recent sites that have one service, and at all that have several.
+  private var recentLives: [Site: [ProviderLife]] = [:]
+  private var sharedLives: [Site: [ProviderLife]] = [:]
+
+  /// All lives of a day with faults on five nodes took 100 MB.
+  private static let maxRecentCount = 512
 
   var names: SymbolTable { cluster.names }
   var log: RegistrationLog { cluster.registrations }
@@ -46,6 +54,13 @@ package final class ProviderLives {
     clientFaults = problems.filter { $0.blocks(.clients) && !$0.isMild }
     restarts = nodes.map(\.restarts)
     knowledge = Knowledge(cluster, nodes: nodes, problems: self.problems, until: moment)
+  }
+
+  /// The same lives with an empty cache.
+  init(like other: ProviderLives) {
+    (cluster, nodes, moment) = (other.cluster, other.nodes, other.moment)
+    (problems, oldModes, clientFaults) = (other.problems, other.oldModes, other.clientFaults)
+    (restarts, knowledge) = (other.restarts, other.knowledge)
   }
 
   /// True for a line that a node wrote while it started, or just before it logged that it had loaded the registry.
@@ -66,101 +81,41 @@ package final class ProviderLives {
   /// The life of the provider of an instance; nil if no line shows it, or several may be meant.
   package func life(of key: InstanceKey) -> ProviderLife? {
     if !key.address.isNone,
-      let own = lives(at: key.address).first(where: { $0.key.service == key.service })
+      let own = lives(at: .address(key.address)).first(where: { $0.key.service == key.service })
     {
       return own
     }
     guard key.client.isNone else {
-      return lives(of: .connection(key.client)).first {
+      return lives(at: site(of: .connection(key.client))).first {
         $0.key.service == key.service && $0.connections.contains(key.client)
       }
     }
     return key.host.isNone
-      ? nil : lives(at: key.host).first { $0.key.service == key.service && !$0.sharesHost }
+      ? nil : lives(at: .host(key.host)).first { $0.key.service == key.service && !$0.sharesHost }
   }
 
-  /// The lives that are not routine: a node missed one of their changes, or a fault may have touched them.
-  /// - Complexity: O(entries of the log), plus the lines of these lives
-  package func unusual() -> [ProviderLife] {
-    let logging = cluster.servers.filter { cluster.coverage.has(.namingServer, on: $0) }
-    let lastRestart = restarts.joined().map(\.lowerBound).max() ?? .distantPast
-    let (oldTimes, faultTimes) = (oldModes.times(), clientFaults.times(within: Tolerance.recovery))
-    let unlogged =
-      deadConnections.flatMap { lives(at: $0.host) }
-      + rejectedInstances.keys.flatMap { lives(at: $0) }
-    return unlogged
-      + lives { entry in
-        let at = entry.first.at
-        if oldTimes.contains(at) { return true }
-        guard entry.kind != .unhealthy, let last = log.last(of: entry.holder) else { return true }
-        if at < lastRestart, !last.kind.isDeparture { return true }
-        if entry.kind.isDeparture {
-          // Only its heartbeats show whether an HTTP instance left for a reason.
-          if case .address = entry.holder,
-            !last.kind.isDeparture || last.first.at - at > Tolerance.oneExpiry
-          {
-            return true
-          }
-          if faultTimes.contains(at) { return true }
-        }
-        return !log.isShared(entry, by: logging)
-          && !log.isShared(entry, by: logging.filter { cluster.wasMember($0, at: at) })
+  package func lives(at site: Site) -> [ProviderLife] {
+    if let known = recentLives[site] ?? sharedLives[site] { return known }
+    let made =
+      switch site {
+      case .host(let host):
+        withDeadConnections(lives(ofConnections: connections(at: host)), at: host).map(
+          withOldStores)
+      case .address(let address):
+        withFailedRegistrations(loggedLives(at: address), at: address).map(withOldStores)
+      case .connection(let client): lives(ofConnections: [client])
       }
-  }
-
-  /// The lives of all providers that a service or a host has had.
-  package func lives(where isWanted: (ServiceID, NameID) -> Bool) -> [ProviderLife] {
-    lives { (entry: RegistrationLog.Entry) in
-      !entry.service.isNone && isWanted(entry.service, entry.holder.host(names))
+    if made.allSatisfy({ $0.key.service == made[0].key.service }) {
+      recentLives[site] = made
+    } else {
+      sharedLives[site] = made
     }
-    .filter { isWanted($0.key.service, $0.key.host) }
-  }
-
-  /// The lives of the providers that these services may have had during their periods.
-  package func lives(during periods: [ServiceID: PeriodSet]) -> [ProviderLife] {
-    lives { (entry: RegistrationLog.Entry) in
-      guard let own = periods[entry.service], let last = log.last(of: entry.holder) else {
-        return false
-      }
-      let begin = entry.kind == .added ? entry.first.at : .distantPast
-      let end = last.kind == .disconnected ? last.first.at : .distantFuture
-      return own.overlaps(from: begin, through: end)
-    }
-    .filter { periods[$0.key.service] != nil }
-  }
-
-  private func lives(_ isSelected: (RegistrationLog.Entry) -> Bool) -> [ProviderLife] {
-    var (holders, hosts): (Set<Holder>, Set<NameID>) = ([], [])
-    var all: [ProviderLife] = []
-    for entry in log.entries where isSelected(entry) && holders.insert(entry.holder).inserted {
-      let host = entry.holder.host(names)
-      if case .connection = entry.holder, !host.isNone, !hosts.insert(host).inserted { continue }
-      all += lives(of: entry.holder)
-    }
-    return all
-  }
-
-  private func lives(of holder: Holder) -> [ProviderLife] {
-    switch holder {
-    case .address(let address): lives(at: address)
-    case .connection(let client):
-      names.ip(client).isNone ? lives(ofConnections: [client]) : lives(at: names.ip(client))
-    }
-  }
-
-  package func lives(at host: NameID) -> [ProviderLife] {
-    if let known = byHost[host] { return known }
-    let made = withDeadConnections(lives(ofConnections: connections(at: host)), at: host).map(
-      withOldStores)
-    byHost[host] = made
     return made
   }
 
-  func lives(at address: AddressID) -> [ProviderLife] {
-    if let known = byAddress[address] { return known }
-    let made = withFailedRegistrations(loggedLives(at: address), at: address).map(withOldStores)
-    byAddress[address] = made
-    return made
+  /// Frees the lives of services that are done, for a caller that goes service by service.
+  package func limitCache() {
+    if recentLives.count > Self.maxRecentCount { recentLives = [:] }
   }
 
   /// The lines of a holder for each service that they name or, if they name none, for `.none`.

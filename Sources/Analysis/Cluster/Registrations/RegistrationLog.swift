@@ -176,19 +176,33 @@ final class RegistrationLog {
     latest[slot] = UInt32(entries.count)
   }
 
+  /// The services that the entries of a holder name up to `moment`, with repetitions.
+  func services(of holder: Holder, until moment: Instant) -> [ServiceID] {
+    var services: [ServiceID] = []
+    var position = lastPosition(of: holder)
+    while position > 0 {
+      let entry = entries[position - 1]
+      if entry.first.at <= moment, !entry.service.isNone { services.append(entry.service) }
+      position = Int(entry.previous)
+    }
+    return services
+  }
+
   /// The lines about a holder up to `moment`; those of each node are in the order of its log.
   func lines(of holder: Holder, on nodes: [NodeID], until moment: Instant) -> [Line] {
     var lines: [Line] = []
     var position = lastPosition(of: holder)
     while position > 0 {
       let entry = entries[position - 1]
-      for node in nodes.filter({ $0 != entry.first.node }) + [entry.first.node] {
-        guard let at = entry.time(on: node), at <= moment else { continue }
+      func addLine(of node: NodeID) {
+        guard let at = entry.time(on: node), at <= moment else { return }
         lines.append(
           Line(
             at: at, node: node, kind: entry.kind, service: entry.service,
             citation: entry.first.citation))
       }
+      for node in nodes where node != entry.first.node { addLine(of: node) }
+      addLine(of: entry.first.node)
       position = Int(entry.previous)
     }
     return lines.reversed()

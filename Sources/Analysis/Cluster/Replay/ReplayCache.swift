@@ -14,7 +14,7 @@ final class ReplayCache {
   /// Indexed by view.
   private var replays: [ServiceReplay?] = []
   private var observationCount = 0
-  private var isClosed = false
+  private(set) var isClosed = false
 
   /// Frees the replays and stores no more.
   func close() { (replays, observationCount, isClosed) = ([], 0, true) }

@@ -1,0 +1,45 @@
+import Analysis
+import Primitives
+
+/// The instances of one service that get a record.
+struct InstanceSelection {
+  let service: ServiceID
+  var archived: [InstanceKey] = []
+  var askedLives: [ProviderLife] = []
+  var askedKeys: [InstanceKey] = []
+  var unusualSites: [ProviderLives.Site] = []
+  /// The requests that a node applied late, or that were undone.
+  var requests: [OperationResult] = []
+  /// The rows for the instances that a batch added; no line has their addresses.
+  var batchRows: [WrongListing] = []
+
+  /// The selections of all services that have one, sorted by name; ids depend on the reading order.
+  static func all(in source: InstanceRecords, isAsked: ((ServiceID, NameID) -> Bool)?) -> [Self] {
+    let (names, lives) = (source.history.cluster.names, source.history.lives)
+    var all: [ServiceID: Self] = [:]
+    func select(_ service: ServiceID, _ add: (inout Self) -> Void) {
+      add(&all[service, default: Self(service: service)])
+    }
+    for entry in source.archived { select(entry.key.service) { $0.archived.append(entry.key) } }
+    if let isAsked {
+      for life in lives.lives(where: isAsked) {
+        select(life.key.service) { $0.askedLives.append(life) }
+      }
+      for key in names.allInstances.map({ InstanceKey($0, names) })
+      where isAsked(key.service, key.host) {
+        select(key.service) { $0.askedKeys.append(key) }
+      }
+    }
+    for (service, sites) in lives.unusualSites() { select(service) { $0.unusualSites = sites } }
+    for result in source.results
+    where result.effects.borrowed.contains(where: { $0.lag != nil || $0.back != nil }) {
+      select(result.operation.service) { $0.requests.append(result) }
+    }
+    for row in source.history.rowsOfFailedBatches {
+      select(row.key.service) { $0.batchRows.append(row) }
+    }
+    return Array(all.values).sorted(
+      on: { (names.serviceName($0.service), names.group($0.service), names.namespace($0.service)) },
+      by: <)
+  }
+}
