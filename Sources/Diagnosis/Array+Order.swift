@@ -1,6 +1,8 @@
+import Primitives
+
 extension Array {
   /// The urgent elements followed by the others, each in their present order.
   package func prioritizing(_ isUrgent: (Element) -> Bool) -> [Element] {
-    filter(isUrgent) + filter { !isUrgent($0) }
+    sorted(on: isUrgent) { $0 && !$1 }
   }
 }

@@ -56,7 +56,7 @@ package struct HeartbeatsAfterOffline {
   package var effectCount: Int { requests.count { $0.heartbeats.backAfterMs != nil } }
 
   package func requests(in incident: Incident) -> [Request] {
-    let ids = Set(incident.operations.map(\.id))
+    let ids = Set(incident.operations.borrowed.map { $0.id })
     return requests.filter { ids.contains($0.operation.id) }
   }
 
@@ -68,12 +68,14 @@ package struct HeartbeatsAfterOffline {
 
   package init(_ diagnosis: Diagnosis) {
     let facts = diagnosis.facts
-    requests = facts.operations.compactMap(Request.init)
+    requests = facts.operations.borrowed.filter { $0.heartbeats != nil }.compactMap(Request.init)
       .sorted(on: { ($0.effect.rank, $0.heartbeats.first) }, by: <)
-    let times = RequestTimes(facts)
+    lazy var times = RequestTimes(facts)
     let logsEnd = facts.lastMoment
-    connections = facts.operations.compactMap { Connection($0, times, logsEnd: logsEnd) }
-      .sorted(on: \.openMs, by: >)
+    connections = facts.operations.borrowed.filter { $0.connection != nil }.compactMap {
+      Connection($0, times, logsEnd: logsEnd)
+    }
+    .sorted(on: \.openMs, by: >)
     coverage = QuestionCoverage(facts)
     examinedCount = facts.operations.count { $0.isAsked && $0.kind != .online }
     unidentifiedCount = facts.operations.count { operation in

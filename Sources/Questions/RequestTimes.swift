@@ -3,22 +3,24 @@ import Primitives
 
 /// The times of the requests about each instance, by which a later one ends what an earlier one began.
 struct RequestTimes {
+  /// In time order.
   private let requests: [Facts.Subject: [(port: Int?, at: Int64)]]
 
   init(_ facts: Facts) {
     var requests: [Facts.Subject: [(port: Int?, at: Int64)]] = [:]
-    for operation in facts.operations where operation.isAsked && operation.subject.ip != nil {
-      guard let at = operation.began else { continue }
+    facts.operations.borrowed.visit { operation in
+      guard operation.isAsked, operation.subject.ip != nil, let at = operation.began else { return }
       requests[Self.key(operation.subject), default: []].append((operation.subject.port, at))
     }
-    self.requests = requests
+    self.requests = requests.mapValues { $0.sorted { $0.at < $1.at } }
   }
 
   /// The time of the first offline, online or removal of the instance after `moment`.
   func next(about subject: Facts.Subject, after moment: Int64) -> Int64? {
-    requests[Self.key(subject)]?.filter { port, at in
-      at > moment && (port == nil || subject.port == nil || port == subject.port)
-    }.map(\.at).min()
+    guard let own = requests[Self.key(subject)] else { return nil }
+    return own[own.partitioningIndex { $0.at > moment }...].first { port, _ in
+      port == nil || subject.port == nil || port == subject.port
+    }?.at
   }
 
   /// Servers do not log the port of a gRPC client, so the key has none.

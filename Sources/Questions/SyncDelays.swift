@@ -4,7 +4,9 @@ package import Diagnosis
 package import Primitives
 
 /// Which changes reached which node late: registrations, offlines, onlines and removals.
-package struct SyncDelays {
+///
+/// The short answer needs only the late ones, so the statistics are computed when they are read.
+package final class SyncDelays {
   /// One change on one node.
   package struct Delay: Sendable {
     package enum Change: String, Sendable, CaseIterable {
@@ -67,23 +69,40 @@ package struct SyncDelays {
   /// The changes that a node never showed, and those that it showed late; the longest first.
   package let never: [Delay]
   package let late: [Delay]
-  /// In node order, without the nodes on which no change could be measured.
-  package let nodes: [NodeSummary]
-  /// The changes that could be measured on some node; registrations that were on time count only if the facts have them.
-  package let changeCount: Int
-  /// The median of all delays; nil if no change arrived.
-  package let usual: Delay?
-
   package let coverage: QuestionCoverage
-  /// The servers that should have got a change, and on which none could be measured.
-  package let unmeasuredNodes: [InputText]
   /// The requests of which the logs of some node do not show when it applied them.
   package let unmeasuredCount: Int
 
-  /// The changes that reached some node late or never.
-  package var lateChangeCount: Int { Set((never + late).map(\.changeKey)).count }
+  private let all: [Delay]
+  private let nodeNames: [InputText]
+  private let receiver: InputText?
+  /// The shortest first.
+  private lazy var arrived = all.filter(\.hasArrived).sorted(on: \.milliseconds, by: <)
 
-  package var neverChangeCount: Int { Set(never.map(\.changeKey)).count }
+  /// In node order, without the nodes on which no change could be measured.
+  package private(set) lazy var nodes = nodeNames.map { node in
+    NodeSummary(
+      node: node, arrived: arrived.filter { $0.node == node },
+      neverCount: never.count { $0.node == node })
+  }.filter { $0.changeCount > 0 }
+
+  /// The changes that could be measured on some node; registrations that were on time count only if the facts have them.
+  package private(set) lazy var changeCount = Set(all.map(\.changeKey)).count
+  /// The median of all delays; nil if no change arrived.
+  package var usual: Delay? { arrived.percentile(50) }
+
+  /// The servers that should have got a change, and on which none could be measured.
+  package var unmeasuredNodes: [InputText] {
+    coverage.servers.filter { node in
+      (receiver ?? node) == node && all.contains { $0.origin != node }
+        && !all.contains { $0.node == node }
+    }
+  }
+
+  /// The changes that reached some node late or never.
+  package private(set) lazy var lateChangeCount = Set((never + late).map(\.changeKey)).count
+
+  package private(set) lazy var neverChangeCount = Set(never.map(\.changeKey)).count
 
   /// The longest delay; of one that never arrived if every late change is missing somewhere.
   package var worst: Delay? {
@@ -94,10 +113,18 @@ package struct SyncDelays {
   /// Those of `never` and `late` that an incident has caused or consists of.
   package func delays(in incident: Incident) -> [Delay] {
     let ids = Set(
-      incident.nodeProblems.map(\.id) + incident.findings.map(\.id) + incident.operations.map(\.id))
-    return (never + late).filter { delay in (delay.cause ?? delay.source).map(ids.contains) == true
+      incident.nodeProblems.map(\.id) + incident.findings.borrowed.map { $0.id }
+        + incident.operations.borrowed.map { $0.id })
+    return ids.flatMap { positionsByOrigin[$0] ?? [] }.sorted().map {
+      $0 < never.count ? never[$0] : late[$0 - never.count]
     }
   }
+
+  /// The positions in `never + late`, by the id of the cause or the source.
+  private lazy var positionsByOrigin: [String?: [Int]] = {
+    let origins = [never, late].flatMap { $0.borrowed.map { $0.cause ?? $0.source } }
+    return Dictionary(grouping: origins.indices) { origins[$0] }
+  }()
 
   package var outcome: QuestionOutcome {
     guard changeCount > 0 else { return .unknown }
@@ -115,30 +142,42 @@ package struct SyncDelays {
       overMs ?? facts.lateLimitMs
       ?? Tolerance(isV1: facts.scope.writers.contains(where: \.isV1)).late
     let requests = RequestTimes(facts)
-    let outages = facts.nodeProblems.filter { $0.kind == .down }
-    let all =
-      (facts.requestDelays(requests) + facts.unrequestedDelays(requests) + facts.registrationDelays)
-      .filter { isSelected($0.node) }.map { $0.excluding(outages) }
+    let downtimes = Downtimes(facts.nodeProblems)
+    var all =
+      facts.requestDelays(requests) + facts.unrequestedDelays(requests) + facts.registrationDelays
+    all.removeAll { !isSelected($0.node) }
+    for index in all.indices { all[index].exclude(downtimes) }
+    self.all = all
+    self.receiver = receiver
+    nodeNames = facts.nodes.map(\.id)
     coverage = QuestionCoverage(facts)
-    unmeasuredNodes = coverage.servers.filter(isSelected).filter { node in
-      all.contains { $0.origin != node } && !all.contains { $0.node == node }
-    }
-    unmeasuredCount = facts.operations.count { operation in
-      operation.isAsked
-        && operation.effects.contains { isSelected($0.node) && $0.state == .notEvaluable }
-    }
-    let arrived = all.filter(\.hasArrived).sorted(on: \.milliseconds, by: <)
-    let missed = all.filter { !$0.hasArrived && !$0.isAllDowntime }
+    unmeasuredCount =
+      facts.operations.borrowed.indices { operation in
+        operation.isAsked
+          && operation.effects.contains { $0.state == .notEvaluable && isSelected($0.node) }
+      }.count
     thresholdMs = threshold
-    never = missed.worstFirst
-    late = arrived.filter { $0.milliseconds > threshold }.worstFirst
-    changeCount = Set(all.map(\.changeKey)).count
-    usual = arrived.percentile(50)
-    nodes = facts.nodes.map { node in
-      NodeSummary(
-        node: node.id, arrived: arrived.filter { $0.node == node.id },
-        neverCount: missed.count { $0.node == node.id })
-    }.filter { $0.changeCount > 0 }
+    never = all.borrowed.filter { !$0.hasArrived && !$0.isAllDowntime }.worstFirst
+    late = all.borrowed.filter { $0.hasArrived && $0.milliseconds > threshold }.worstFirst
+  }
+}
+
+/// The times for which nodes were down.
+private struct Downtimes {
+  private let all: [(nodes: [InputText], from: Int64, to: Int64)]
+  private let periods: PeriodIndex
+
+  init(_ problems: [Facts.NodeProblem]) {
+    all = problems.filter { $0.kind == .down }.map {
+      ($0.nodes, $0.interval.start, $0.isOver ? $0.interval.upperBound : .max)
+    }
+    periods = PeriodIndex(all.map { (Instant($0.from), Instant($0.to)) })
+  }
+
+  func milliseconds(of node: InputText, from: Int64, to: Int64) -> Int64 {
+    periods.indices(begunBy: Instant(to), lastingUntil: Instant(from)).map { all[$0] }
+      .filter { $0.nodes.contains(node) }
+      .reduce(0) { $0 + max(0, min(to, $1.to) - max(from, $1.from)) }
   }
 }
 
@@ -154,25 +193,34 @@ extension Facts {
   fileprivate typealias Delay = SyncDelays.Delay
 
   fileprivate func requestDelays(_ requests: RequestTimes) -> [Delay] {
-    var rows: [String: [WrongListing]] = [:]
-    for row in wrongListings where row.isCertain {
-      for id in row.operations { rows[id, default: []].append(row) }
+    var rows: [String: [Int]] = [:]
+    for index in wrongListings.indices where wrongListings[index].isCertain {
+      for id in wrongListings[index].operations { rows[id, default: []].append(index) }
     }
-    return operations.borrowed.filter { $0.isAsked || $0.hasLag }.flatMap { operation in
-      operation.effects.compactMap { effect in
+    var delays: [Delay] = []
+    operations.borrowed.visit { operation in
+      guard operation.isAsked || operation.hasLag else { return }
+      let own = rows[operation.id]?.map { wrongListings[$0] } ?? []
+      operation.effects.borrowed.visit { effect in
         // A row that begins later is about the instance's return.
         let lagEnd = (operation.began ?? 0) + (effect.lag?.milliseconds ?? 0)
-        let row = rows[operation.id]?.first { $0.node == effect.node && $0.from < lagEnd }
-        return Delay(effect, of: operation, listedAs: row, requests)
+        let row = own.borrowed.first { $0.node == effect.node && $0.from < lagEnd }
+        if let delay = Delay(effect, of: operation, listedAs: row, requests) {
+          delays.append(delay)
+        }
       }
     }
+    return delays
   }
 
   /// The registrations and departures that needed no request, and that a node missed for longer than usual.
   fileprivate func unrequestedDelays(_ requests: RequestTimes) -> [Delay] {
-    wrongListings.borrowed.filter { $0.isCertain && $0.operations.isEmpty }.compactMap {
-      Delay($0, requests)
+    var delays: [Delay] = []
+    wrongListings.borrowed.visit { row in
+      guard row.isCertain, row.operations.isEmpty, let delay = Delay(row, requests) else { return }
+      delays.append(delay)
     }
+    return delays
   }
 
   fileprivate var registrationDelays: [Delay] {
@@ -189,16 +237,10 @@ extension Facts {
 
 extension SyncDelays.Delay {
   /// A node that is down lists nothing, so it is not behind.
-  fileprivate func excluding(_ outages: [Facts.NodeProblem]) -> Self {
-    var delay = self
-    for outage in outages where outage.nodes.contains(node) {
-      let until = outage.isOver ? min(end, outage.interval.upperBound) : end
-      delay.downMs += max(0, until - max(at, outage.interval.start))
-    }
-    delay.downMs = min(delay.downMs, milliseconds)
-    delay.milliseconds -= delay.downMs
-    delay.atMostMs? -= delay.downMs
-    return delay
+  fileprivate mutating func exclude(_ downtimes: Downtimes) {
+    downMs = min(downtimes.milliseconds(of: node, from: at, to: end), milliseconds)
+    milliseconds -= downMs
+    atMostMs? -= downMs
   }
 
   /// Nil if the logs do not show when the node applied the request, or if it had nothing to apply.

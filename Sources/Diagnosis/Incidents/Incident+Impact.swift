@@ -68,18 +68,20 @@ extension Incident {
 
   /// The harm to each service by kind; services to which calls failed come first.
   package var impactsByService: [Impact] {
-    harm.byService.flatMap(\.impacts).sorted(on: \.gravity, by: >)
-      .prioritizing { wasCalled($0.harm) }
+    let called = calledServices
+    return harm.byService.flatMap(\.impacts).sorted(on: \.gravity, by: >)
+      .prioritizing { !called.isEmpty && called.contains($0.harm.first?.subject.service) }
   }
 
   /// The services of these wrong listings, in the same order.
   package func services(of part: Harm) -> [Facts.Subject] {
-    part.byService.prioritizing(wasCalled).compactMap { $0.first?.subject.serviceOnly }
+    let called = calledServices
+    return part.byService.compactMap { $0.first?.subject.serviceOnly }
+      .prioritizing { called.contains($0.service) }
   }
 
-  private func wasCalled(_ service: Harm) -> Bool {
-    guard let name = service.first?.subject.service else { return false }
-    return findings.borrowed.contains { $0.calls?.service == name }
+  /// The services to which calls failed.
+  var calledServices: Set<InputText?> {
+    Set(callFindings.compactMap { $0.calls?.service }.map(Optional.some))
   }
-
 }

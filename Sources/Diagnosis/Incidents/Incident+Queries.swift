@@ -49,7 +49,7 @@ extension Incident {
     if kind == .emptyService { return all }
     let missed = Set(
       unresolvedIssues.filter { $0.operation == nil }.map(\.subject.service)
-        + findings.map(\.calls?.service))
+        + findings.borrowed.map { $0.isAboutCalls ? $0.calls?.service : nil })
     return all.filter { finding in
       guard finding.nodes.operated != nil, finding.severity < .warning else { return true }
       return missed.contains(finding.subject.service)

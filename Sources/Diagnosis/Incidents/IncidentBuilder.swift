@@ -29,16 +29,21 @@ package struct IncidentBuilder {
     var links = IncidentLinks(facts)
     return links.sets().map { members in
       var incident = Incident(kind: .other)
+      var (findings, operations, listings): ([Int], [Int], [Int]) = ([], [], [])
       for member in members {
         switch member {
         case .problems(let index): incident.nodeProblems = links.problemGroups[index]
         case .departure(let index): incident.departure = links.departures[index]
-        case .finding(let index): incident.findings.append(facts.findings[index])
-        case .operation(let index): incident.operations.append(facts.operations[index])
-        case .listing(let index): incident.wrongListings.append(facts.wrongListings[index])
+        case .finding(let index): findings.append(index)
+        case .operation(let index): operations.append(index)
+        case .listing(let index): listings.append(index)
         case .issue(let index): incident.unresolvedIssues.append(facts.unresolvedIssues[index])
         }
       }
+      // Arrays that grow element by element would copy the large ones several times.
+      incident.findings = findings.map { facts.findings[$0] }
+      incident.operations = operations.map { facts.operations[$0] }
+      incident.wrongListings = listings.map { facts.wrongListings[$0] }
       return completed(incident)
     }
   }
@@ -83,16 +88,17 @@ package struct IncidentBuilder {
   /// The instances and services in the order of their importance; failed calls matter more than any operation.
   private func subjects(of incident: Incident) -> [Facts.Subject] {
     var all: [Facts.Subject] = []
-    if incident.kind != .failedCalls, let main = incident.operations.first {
-      all.append(main.subject)
-    }
-    if let departure = incident.departure { all += departure.instances.map(\.subject) }
-    all += incident.unresolvedIssues.map(\.subject)
-    incident.findings.borrowed.visit { if $0.isAboutInstance { all.append($0.subject) } }
-    all += incident.operations.borrowed.map { $0.subject }
-    all += incident.wrongListings.borrowed.map { $0.subject }
     var seen: Set<Facts.Subject> = []
-    return all.filter { $0.isNamed && seen.insert($0.instanceOnly).inserted }.map(\.short)
+    func add(_ subject: Facts.Subject) {
+      if subject.isNamed, seen.insert(subject.instanceOnly).inserted { all.append(subject.short) }
+    }
+    if incident.kind != .failedCalls, let main = incident.operations.first { add(main.subject) }
+    for instance in incident.departure?.instances ?? [] { add(instance.subject) }
+    incident.unresolvedIssues.borrowed.visit { add($0.subject) }
+    incident.findings.borrowed.visit { if $0.isAboutInstance { add($0.subject) } }
+    incident.operations.borrowed.visit { add($0.subject) }
+    incident.wrongListings.borrowed.visit { add($0.subject) }
+    return all
   }
 
   func taskIndices(of incident: Incident) -> [Int] {
@@ -158,20 +164,21 @@ package struct IncidentBuilder {
       }
     }
     // Failed calls open the summary, so it should go on with an instance of the same service.
-    let called = Set(incident.findings.borrowed.map { $0.calls?.service }.compactMap(\.self))
+    let called = incident.calledServices
+    let rows = incident.wrongListings
     let contradicted = Dictionary(
-      grouping: incident.wrongListings.borrowed.filter { $0.isCertain && !$0.operations.isEmpty }
-    ) { $0.operations[0] }
+      grouping: rows.borrowed.indices { $0.isCertain && !$0.operations.isEmpty }
+    ) { rows[$0].operations[0] }.mapValues { $0.map { rows[$0] }.longestMs }
     func weight(_ operation: Facts.Operation) -> (Int, Int, Int, Int, Int64, Int) {
       let lags = operation.lags
       let isConfirmed = incident.harm.isEmpty || contradicted[operation.id] != nil
       let certain = isConfirmed ? lags.filter(\.isCertain) : []
-      let wasCalled = !certain.isEmpty && operation.subject.service.map(called.contains) == true
+      let wasCalled = !certain.isEmpty && called.contains(operation.subject.service)
       let isLateOffline = operation.hasLag && operation.isOffline
       return (
         certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
         open.contains(operation.id) ? 1 : 0, wasCalled ? 1 : 0, isLateOffline ? 1 : 0,
-        contradicted[operation.id]?.longestMs ?? lags.map(\.milliseconds).max() ?? 0,
+        contradicted[operation.id] ?? lags.map(\.milliseconds).max() ?? 0,
         operation.evidence.compactMap { severities[$0] }.max() ?? 0
       )
     }
@@ -214,12 +221,13 @@ package struct IncidentBuilder {
       all += departure.instances.map { .init(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt) }
     }
     all += incident.unresolvedIssues.map { .init(at: $0.since) }
-    all += incident.operations.map { .init(at: $0.began) }
+    all += incident.operations.borrowed.map { .init(at: $0.began) }
     if !incident.wrongListings.isEmpty { all.append(incident.wrongListings.interval) }
     // A consequence that never heals, such as repeated elections, lasts as long as the logs.
-    all += incident.findings.borrowed.filter { finding in
-      finding.severity >= .warning && (incident.nodeProblems.isEmpty || finding.healed != false)
-    }.map(\.interval)
+    incident.findings.borrowed.visit { finding in
+      let mayHeal = incident.nodeProblems.isEmpty || finding.healed != false
+      if finding.severity >= .warning, mayHeal { all.append(finding.interval) }
+    }
     if all.isEmpty { all = incident.findings.map(\.interval) }
     var interval = Facts.Interval(around: all)
     if !incident.isOver, incident.kind != .loggedError, let end = scope.shutdown ?? scope.span.to {

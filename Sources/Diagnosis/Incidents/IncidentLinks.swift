@@ -8,13 +8,24 @@ import Primitives
 /// with each other. This is a union-find structure in which a set has at most one cause, so the strongest links come first.
 struct IncidentLinks {
   /// An element of the facts by its index; `problems` and `departure` index the arrays of this type.
-  enum Member: Hashable {
+  enum Member: IntegerKey {
     case problems(Int)
     case departure(Int)
     case finding(Int)
     case operation(Int)
     case issue(Int)
     case listing(Int)
+
+    var bits: UInt64 {
+      switch self {
+      case .problems(let index): UInt64(index) << 3
+      case .departure(let index): UInt64(index) << 3 | 1
+      case .finding(let index): UInt64(index) << 3 | 2
+      case .operation(let index): UInt64(index) << 3 | 3
+      case .issue(let index): UInt64(index) << 3 | 4
+      case .listing(let index): UInt64(index) << 3 | 5
+      }
+    }
 
     var isCause: Bool {
       switch self {
@@ -65,7 +76,7 @@ struct IncidentLinks {
     link(troubles, by: \.subjects)
     linkToNodeProblems()
     linkToMalfunctions()
-    link(troubles.filter { !root($0.member).isCause }, by: \.circumstances)
+    link(troubles.borrowed.filter { !root($0.member).isCause }, by: \.circumstances)
   }
 
   /// The sets of related members; an operation that went well and is related to nothing is left out.
@@ -144,11 +155,11 @@ struct IncidentLinks {
       members[facts.operations[index].id] = .operation(index)
     }
     let issues = Dictionary(firstOf: zip(facts.unresolvedIssues.map(\.subject.instanceOnly), 0...))
-    for (index, row) in rows.enumerated() {
-      for id in [row.cause, row.finding] + row.operations {
+    for index in rows.indices {
+      for id in [rows[index].cause, rows[index].finding] + rows[index].operations {
         join(.listing(index), members[id], isShown: true)
       }
-      if !row.isOver, let issue = issues[row.subject.instanceOnly] {
+      if !rows[index].isOver, let issue = issues[rows[index].subject.instanceOnly] {
         join(.listing(index), .issue(issue), isShown: true)
       }
     }

@@ -11,6 +11,12 @@ extension Facts {
     package var ephemeral: Bool?
     package var client: InputText?
 
+    /// Hashes only the parts that usually tell two subjects apart.
+    package func hash(into hasher: inout Hasher) {
+      hasher.combine(service?.unredacted ?? "")
+      hasher.combine((ip ?? client ?? namespace)?.unredacted ?? "")
+    }
+
     /// `ip:port`, or only the IP if the port is unknown; nil if the IP is unknown.
     package var address: InputText? {
       guard let ip, let port else { return self.ip }

@@ -16,7 +16,7 @@ package enum AnswerJSON {
   /// Encodes the answer as one line of JSON, ending with a newline.
   package static func bytes(_ diagnosis: Diagnosis, _ options: RenderOptions) -> [UInt8] {
     let wording = Wording(diagnosis, options)
-    let answer = ShortAnswer(wording).withFirstSteps(wording.words)
+    let answer = ShortAnswer(wording, hasOnlyFirstSteps: true)
     let summary = wording.incidents.first.map { IncidentSummary($0, wording) }
     let entries = answer.parts.flatMap(\.entries) + answer.askedFindings.entries
     let cited = entries.flatMap { $0.evidence.prefix(limitSteps[0].lines) }

@@ -11,11 +11,14 @@ struct InstanceTable: SectionBuilder {
     else { return [] }
     let all = facts.timelines.map { (timeline: $0, state: state(of: $0, at: end)) }
     let ordered = all.prioritizing(\.state.isWrong)
+    let requests = Dictionary(
+      grouping: facts.operations.filter { $0.by != nil }, by: \.guess.subject.ip)
     let rows = ordered.prefix(PageBuilder.maxRows).map { timeline, state -> [RichText] in
       let subject = timeline.subject
       let names = [words.code(subject.address ?? "?"), wording.subject(subject.serviceOnly)]
       let changed = lastChange(of: timeline, before: end).map(clock.second) ?? RichText()
-      return names + [state.says, changed] + lastRequest(on: subject)
+      return names + [state.says, changed]
+        + lastRequest(on: subject, among: requests[subject.ip] ?? [])
     }
     let head: [WordingPage] = [.instance, .service, .atEnd, .lastChange, .lastRequest, .by]
     let table = Table(head: head.map { words($0) }, rows: rows)
@@ -34,8 +37,10 @@ struct InstanceTable: SectionBuilder {
   }
 
   /// The cells of the last request: its kind with its certainty if unproved and its status if it failed, and its sender.
-  private func lastRequest(on subject: Facts.Subject) -> [RichText] {
-    let requests = facts.operations.filter { $0.by != nil && $0.guess.subject.isSame(as: subject) }
+  private func lastRequest(on subject: Facts.Subject, among candidates: [Facts.Operation])
+    -> [RichText]
+  {
+    let requests = candidates.filter { $0.guess.subject.isSame(as: subject) }
     guard let request = requests.max(by: { $0.began ?? .min < $1.began ?? .min }) else {
       return ["", ""]
     }
@@ -51,9 +56,10 @@ struct InstanceTable: SectionBuilder {
   /// The instance's state per node ("offline: node1, node2 · online: node3"), and whether any node lists it wrongly.
   private func state(of timeline: Facts.Timeline, at end: Int64) -> (says: RichText, isWrong: Bool)
   {
+    let rows = wording.rows(of: timeline.subject)
     let states = timeline.nodes.map { row in
       let state = row.periods.last { !$0.interval.begins(after: end) }?.state ?? .unknown
-      let isWrong = wording.rows(of: timeline.subject).contains {
+      let isWrong = rows.contains {
         $0.node == row.node && $0.from <= end && end < $0.period.upperBound
       }
       let says = isWrong && state == .shown ? words(WordingPage.stillOnline) : words(state)

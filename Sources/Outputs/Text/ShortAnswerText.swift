@@ -62,12 +62,11 @@ package struct ShortAnswerText {
 
   private func answer(lead: AnswerLead?) -> ShortAnswer {
     let lines = IncidentLine.list(wording, lead: lead, limit: Self.maxEntries)
-    let answer = ShortAnswer(wording, lead: lead, incidentLines: lines)
-    return wording.options.showsAll ? answer : answer.withFirstSteps(words)
+    return ShortAnswer(
+      wording, lead: lead, incidentLines: lines, hasOnlyFirstSteps: !wording.options.showsAll)
   }
 
-  private func text(of whole: ShortAnswer) -> String {
-    var answer = whole
+  private func text(of answer: ShortAnswer) -> String {
     var lines = head(answer)
     // The closing sentence would be about past events, which the findings of `--only` replace.
     if !answer.askedFindings.entries.isEmpty { answer.closing = RichText() }

@@ -1,23 +1,17 @@
 // Cuts the tasks of the short answer to a length that can be read during an incident. The reports have all of it.
-extension ShortAnswer {
+extension ShortAnswer.Entry {
   private static let maxStepWords = 40
   private static let maxTaskWords = 60
 
-  /// The answer with only the first steps of each task, and as much of its explanation as fits.
-  package func withFirstSteps(_ words: Localizer) -> ShortAnswer {
+  /// The task with only its first steps, and as much of its explanation as fits.
+  func withFirstSteps(_ words: Localizer) -> Self {
     var short = self
-    for (index, part) in parts.enumerated() where part.hasTasks {
-      short.parts[index].entries = part.entries.map { entry in
-        var cut = entry
-        cut.statements = Self.cut(entry, words)
-        cut.omitsSteps = cut.advice != entry.advice
-        return cut
-      }
-    }
+    short.statements = Self.cut(self, words)
+    short.omitsSteps = short.advice != advice
     return short
   }
 
-  private static func cut(_ entry: Entry, _ words: Localizer) -> [Statement] {
+  private static func cut(_ entry: Self, _ words: Localizer) -> [Statement] {
     let statements = entry.statements
     let sentences = statements.map { Sentences.split(formatted: $0.text) }
     let sizes = sentences.map { $0.map { Sentences.wordCount($0.plainText) } }
@@ -48,5 +42,4 @@ extension ShortAnswer {
       return text.isEmpty ? nil : Statement(statement.role, text, topic: statement.topic)
     }
   }
-
 }

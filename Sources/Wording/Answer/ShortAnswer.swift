@@ -1,5 +1,7 @@
 /// A brief summary of a report: what to do, what to check, what happened, and whether it is over.
-package struct ShortAnswer {
+///
+/// Each part is worded when it is first read, because the reports need only some of them.
+package final class ShortAnswer {
   /// A heading of the answer with its entries.
   package struct AnswerSection {
     package var title: WordingAnswer
@@ -83,69 +85,84 @@ package struct ShortAnswer {
     }
   }
 
-  package let verdict: Verdict
-  /// The second sentence of the first line: whether there was an incident, and whether it is over.
-  package let incidents: RichText
-  /// A summary of the analysed logs: nodes, version and time range.
-  package let header: RichText
-  /// Caveats about the input, such as missing logs and active filters.
-  package let scope: [RichText]
   /// The summary of the main incident, if its entries are not the better answer.
   package let lead: AnswerLead?
-  /// The life of the instance or consumer that the user has asked about.
-  package let subjectLines: [RichText]
-  /// A line on the changes that were late, and one on heartbeats after an offline; nil if there were none.
-  package let lateSync, heartbeats: RichText?
-  /// The findings of the rules of `--only`, which replace the past events.
-  package let askedFindings: AnswerSection
-  /// What the lines show, if the input is a short excerpt.
-  package let excerpt: AnswerSection
-  /// The non-empty parts of the answer, the most important first.
-  package var parts: [AnswerSection]
   /// In time order.
   package let incidentLines: [IncidentLine]
-  /// The wrong listings of the main incident, for outputs that omit an entry about one.
-  package let wrongListings: RichText
-  /// The closing sentence, which says whether the problems have ended.
-  package var closing: RichText
-  /// Notes on input that the verdict does not cover, shown as the last lines.
-  package let caveats: [RichText]
 
+  private let wording: Wording
+  private let builder: ShortAnswerBuilder
+  private let hasOnlyFirstSteps: Bool
+  private lazy var toDo = builder.entries(wording.tasks.filter(\.isCertain))
+  private lazy var toCheck = builder.entries(wording.tasks.filter { !$0.isCertain })
+
+  /// `parts` omits the events that the lead and the incident lines describe; without those, it has every task and event.
+  ///
+  /// With `hasOnlyFirstSteps`, each task has only its first steps, and as much of its explanation as fits.
+  package init(
+    _ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = [],
+    hasOnlyFirstSteps: Bool = false
+  ) {
+    (self.wording, self.lead, self.incidentLines) = (wording, lead, incidentLines)
+    self.hasOnlyFirstSteps = hasOnlyFirstSteps
+    builder = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
+  }
+
+  package private(set) lazy var verdict: Verdict = builder.verdict(
+    toDo: toDo.count, toCheck: toCheck.count)
+
+  /// The second sentence of the first line: whether there was an incident, and whether it is over.
+  package private(set) lazy var incidents =
+    builder.incidentCount(after: verdict).map { wording.words($0) } ?? RichText()
+
+  /// A summary of the analysed logs: nodes, version and time range.
+  package private(set) lazy var header = AnswerHeader(wording).text
+
+  /// Caveats about the input, such as missing logs and active filters.
+  package private(set) lazy var scope: [RichText] =
+    ScopeNotes(wording).sentences(
+      countsHiddenTasks: !wording.tasks.isEmpty || wording.facts.otherFilters.isEmpty)
+    + builder.unfinishedStarts() + builder.applicationNotes()
+
+  /// The life of the instance or consumer that the user has asked about.
+  package private(set) lazy var subjectLines =
+    InstanceLives(wording).lines + builder.leadingConsumerLines()
+
+  /// A line on the changes that were late; nil if there were none.
+  package private(set) lazy var lateSync = QuestionFlags(wording).lateSync
+  /// A line on heartbeats after an offline; nil if there were none.
+  package private(set) lazy var heartbeats = QuestionFlags(wording).heartbeats
   package var flags: [RichText] { [lateSync, heartbeats].compactMap(\.self) }
 
-  /// Builds the short answer for a report.
-  ///
-  /// `parts` omits the events that the lead and the incident lines describe; without those, it has every task and event.
-  package init(_ wording: Wording, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
-    let notes = ScopeNotes(wording)
-    let builder = ShortAnswerBuilder(wording, lead: lead, incidentLines: incidentLines)
-    self.incidentLines = incidentLines
-    header = AnswerHeader(wording).text
-    self.lead = lead
-    let toDo = builder.entries(wording.tasks.filter(\.isCertain))
-    let toCheck = builder.entries(wording.tasks.filter { !$0.isCertain })
-    verdict = builder.verdict(toDo: toDo.count, toCheck: toCheck.count)
-    incidents = builder.incidentCount(after: verdict).map { wording.words($0) } ?? RichText()
-    scope =
-      notes.sentences(
-        countsHiddenTasks: !wording.tasks.isEmpty || wording.facts.otherFilters.isEmpty)
-      + builder.unfinishedStarts()
-      + builder.applicationNotes()
-    subjectLines = InstanceLives(wording).lines + builder.leadingConsumerLines()
-    lateSync = QuestionFlags(wording).lateSync
-    heartbeats = QuestionFlags(wording).heartbeats
-    askedFindings = AnswerSection(title: .findings, entries: builder.askedFindings())
-    excerpt = AnswerSection(title: .linesShow, entries: builder.excerptEntries())
-    caveats = builder.unshown(verdict) + notes.skippedErrors()
-    parts = [
-      AnswerSection(title: .leftToDo, entries: toDo),
-      AnswerSection(title: .toCheck, entries: toCheck),
-      AnswerSection(title: .risks, entries: builder.risks()),
-      AnswerSection(
-        title: .happened, entries: askedFindings.entries.isEmpty ? builder.happened() : []),
-    ].filter { !$0.entries.isEmpty }
-    wrongListings = builder.wrongListings()
-    closing = builder.closing(isEndKnown: !incidents.isEmpty) ?? RichText()
+  /// The findings of the rules of `--only`, which replace the past events.
+  package private(set) lazy var askedFindings = AnswerSection(
+    title: .findings, entries: builder.askedFindings())
+
+  /// What the lines show, if the input is a short excerpt.
+  package private(set) lazy var excerpt = AnswerSection(
+    title: .linesShow, entries: builder.excerptEntries())
+
+  /// The non-empty parts of the answer, the most important first.
+  package lazy var parts = [
+    AnswerSection(title: .leftToDo, entries: shortened(toDo)),
+    AnswerSection(title: .toCheck, entries: shortened(toCheck)),
+    AnswerSection(title: .risks, entries: builder.risks()),
+    AnswerSection(
+      title: .happened, entries: askedFindings.entries.isEmpty ? builder.happened() : []),
+  ].filter { !$0.entries.isEmpty }
+
+  /// The wrong listings of the main incident, for outputs that omit an entry about one.
+  package private(set) lazy var wrongListings = builder.wrongListings()
+
+  /// The closing sentence, which says whether the problems have ended.
+  package lazy var closing = builder.closing(isEndKnown: !incidents.isEmpty) ?? RichText()
+
+  /// Notes on input that the verdict does not cover, shown as the last lines.
+  package private(set) lazy var caveats =
+    builder.unshown(verdict) + ScopeNotes(wording).skippedErrors()
+
+  private func shortened(_ tasks: [Entry]) -> [Entry] {
+    hasOnlyFirstSteps ? tasks.map { $0.withFirstSteps(wording.words) } : tasks
   }
 }
 

@@ -6,7 +6,7 @@ extension ShortAnswerBuilder {
 
   /// The warnings and logged errors that no node problem or unresolved issue covers.
   var problems: [Facts.Finding] {
-    standaloneFindings.filter { $0.severity >= .warning || $0.isLoggedError }
+    standaloneFindings.borrowed.filter { $0.severity >= .warning || $0.isLoggedError }
   }
 
   /// True if the input is a short excerpt that contains errors.

@@ -12,13 +12,15 @@ package struct ShortAnswerBuilder {
   let incidentLines: [IncidentLine]
   /// What the lead and the incident lines have said already.
   let selection: StatementSelection
-  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
-  let standaloneFindings: [Facts.Finding]
-  /// Those of them that the summary does not describe.
-  let remainingFindings: [Facts.Finding]
-  /// Indices of the operations after which a node kept listing the instance, the longest lag first.
-  let lags: [Int]
+  private let remaining: Deferred<[Facts.Finding]>
+  private let longestLags: Deferred<[Int]>
 
+  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
+  var standaloneFindings: [Facts.Finding] { wording.standaloneFindings }
+  /// Those of them that the summary does not describe.
+  var remainingFindings: [Facts.Finding] { remaining.value }
+  /// Indices of the operations after which a node kept listing the instance, the longest lag first.
+  var lags: [Int] { longestLags.value }
   var words: Localizer { wording.words }
   var clock: NodeTimeFormatter { wording.clock }
   var isHistory: Bool { facts.input.isHistory }
@@ -35,18 +37,23 @@ package struct ShortAnswerBuilder {
       if line.hasStep { selection.insert(line.coveredIDs.map { .step(for: $0) }) }
     }
     self.selection = selection
-    standaloneFindings = facts.standaloneFindings
-    remainingFindings = selection.remaining(standaloneFindings)
-      .filter { !$0.matches(.wrongListing) }
+    remaining = Deferred { [selection] in
+      selection.remaining(wording.standaloneFindings).borrowed.filter { !$0.matches(.wrongListing) }
+    }
     let operations = facts.operations
-    lags = operations.borrowed.indices { $0.hasLag }
-      .sorted(on: { operations[$0].effects.compactMap(\.lag?.milliseconds).max() ?? 0 }, by: >)
+    longestLags = Deferred {
+      operations.borrowed.indices { $0.hasLag }
+        .sorted(on: { operations[$0].effects.compactMap(\.lag?.milliseconds).max() ?? 0 }, by: >)
+    }
   }
 
   /// A problem and its first advice; only the advice if the summary describes the problem with this id.
-  func task(_ problem: RichText, of id: String? = nil, advice: [Message]) -> [Statement] {
+  func task(
+    _ problem: @autoclosure @escaping () -> RichText, of id: String? = nil, advice: [Message]
+  ) -> [Statement] {
     let topic = advice.isEmpty ? nil : id.map(Statement.Topic.problem)
-    return selection.selecting([Statement(.harm, problem, topic: topic)] + first(.step, of: advice))
+    return selection.selecting(
+      [Statement(.harm, topic: topic, deferring: problem)] + first(.step, of: advice))
   }
 
   func first(_ role: Statement.Role, of advice: [Message]) -> [Statement] {
@@ -96,11 +103,13 @@ package struct ShortAnswerBuilder {
 
   /// The entry for something that happened at a moment or, with a `label`, began then.
   func event(
-    _ text: RichText, at: Int64?, label: RichText? = nil, weight: Entry.Importance = .fault,
+    _ text: @autoclosure @escaping () -> RichText, at: Int64?, label: RichText? = nil,
+    weight: Entry.Importance = .fault,
     evidence: [String] = []
   ) -> Entry {
     Entry(
-      at: at ?? 0, time: label ?? time(at), statements: [Statement(.harm, text)], weight: weight,
+      at: at ?? 0, time: label ?? time(at), statements: [Statement(.harm, deferring: text)],
+      weight: weight,
       evidence: evidence)
   }
 

@@ -7,19 +7,23 @@ final class ReportIndex: Sendable {
   private let firstOperation: [String: Int]
   /// For each operation, the index of the worst finding that cites one of its lines.
   private let worstFinding: [Int?]
-  /// The certain wrong listings, in time order.
-  let wrongListingsByIP: [InputText?: [Facts.WrongListing]]
-  let wrongListingsByOperation: [String: [Facts.WrongListing]]
+  /// The indices of the certain wrong listings, in time order.
+  let wrongListingsByIP: [InputText?: [Int]]
+  let wrongListingsByOperation: [String: [Int]]
 
   /// Builds the indexes; only the findings at the `rated` indices can be an operation's worst.
   /// - Complexity: O(n) in the listed items and citations
   init(_ facts: Facts, rated: [Int]) {
-    let rows = facts.wrongListings.filter(\.isCertain)
-    wrongListingsByIP = Dictionary(grouping: rows, by: \.subject.ip)
-    wrongListingsByOperation = Dictionary(
-      rows.flatMap { row in row.operations.map { ($0, [row]) } }, uniquingKeysWith: +)
+    let rows = facts.wrongListings
+    let certain = rows.borrowed.indices { $0.isCertain }
+    wrongListingsByIP = Dictionary(grouping: certain) { rows[$0].subject.ip }
+    var byOperation: [String: [Int]] = [:]
+    for index in certain {
+      for id in rows[index].operations { byOperation[id, default: []].append(index) }
+    }
+    wrongListingsByOperation = byOperation
     let findings = facts.findings
-    let cited = Set(findings.flatMap { $0.evidence })
+    let cited = Set(findings.borrowed.map { $0.evidence }.joined())
     var worstByID: [String: Int] = [:]
     for place in rated {
       for id in findings[place].evidence {

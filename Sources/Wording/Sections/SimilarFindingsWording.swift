@@ -28,8 +28,8 @@ struct SimilarFindingsWording: SectionBuilder {
     let title = wording.localized(alike[0].title)
     let says = title + similarSuffix(alike[0], in: alike)
     // With several applications, name those that logged the error.
-    let names = alike.flatMap(\.nodes.affected).distinct
-    guard facts.input.logs == .applications, facts.nodes.count > 1, !names.isEmpty,
+    guard facts.input.logs == .applications, facts.nodes.count > 1,
+      case let names = alike.flatMap(\.nodes.affected).distinct, !names.isEmpty,
       alike[0].isLoggedError, alike[0].titleFields["node"] == nil
     else { return says }
     let isAlike = alike.allSatisfy { $0.title == alike[0].title }
@@ -39,9 +39,9 @@ struct SimilarFindingsWording: SectionBuilder {
   /// A suffix for similar findings: " (also orders, node2)" if a name tells them from the first, else their count.
   func similarSuffix(_ first: Facts.Finding, in findings: [Facts.Finding]) -> RichText {
     let others = findings.borrowed.filter { $0.isSameKind(as: first) && $0.id != first.id }
-    let names = others.compactMap { name(telling: $0, from: first) }.grouped(by: \.plainText).map {
-      $0[0]
-    }
+    let fields = others.isEmpty ? [:] : first.titleFields
+    let names = others.borrowed.map { name(telling: $0, from: first, fields) }.compactMap(\.self)
+      .grouped(by: \.plainText).map { $0[0] }
     guard !names.isEmpty, others.allSatisfy({ $0.failedRequest == first.failedRequest }) else {
       return wording.similarSuffix(others.count)
     }
@@ -50,9 +50,10 @@ struct SimilarFindingsWording: SectionBuilder {
     return words.gap + words(WordingNote.alsoOf(names: shown))
   }
 
-  private func name(telling other: Facts.Finding, from first: Facts.Finding) -> RichText? {
+  private func name(
+    telling other: Facts.Finding, from first: Facts.Finding, _ fields: [String: InputText]
+  ) -> RichText? {
     if let peer = other.subscriber, peer != first.subscriber { return words(peer) }
-    let fields = first.titleFields
     let values = other.titleFields.filter { fields[$0] != $1 }.map { words.text($0.value) }
     // A number or a whole message is not a name.
     if values.count == 1, !values[0].isEmpty, Double(values[0]) == nil, !values[0].contains(" ") {

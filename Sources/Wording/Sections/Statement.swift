@@ -43,8 +43,13 @@ package struct Statement {
     case advice(Message)
   }
 
+  private enum Content {
+    case ready(RichText)
+    case deferred(Deferred<RichText>)
+  }
+
   var role: Role
-  var text: RichText
+  private var content: Content
   var topic: Topic?
   /// Set if it belongs in the line on that kind of harm.
   var harmKind: HarmKind?
@@ -66,9 +71,27 @@ package struct Statement {
 
   init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
     self.role = role
-    self.text = text
+    content = .ready(text)
     self.topic = topic
   }
+
+  /// A statement that is worded only if an output shows it; its text must not be empty.
+  init(_ role: Role, topic: Topic? = nil, deferring text: @escaping () -> RichText) {
+    self.init(role, RichText(), topic: topic)
+    content = .deferred(Deferred(text))
+  }
+
+  var text: RichText {
+    get {
+      switch content {
+      case .ready(let text): text
+      case .deferred(let text): text.value
+      }
+    }
+    set { content = .ready(newValue) }
+  }
+
+  var isEmpty: Bool { if case .ready(let text) = content { text.isEmpty } else { false } }
 }
 
 /// The summaries of the incidents, which several parts of a report need.

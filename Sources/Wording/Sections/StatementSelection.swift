@@ -1,3 +1,5 @@
+import Primitives
+
 /// The topics that an output has stated so far, which none of its later parts repeats.
 struct StatementSelection {
   private var stated: Set<Statement.Topic>
@@ -12,7 +14,7 @@ struct StatementSelection {
   func selecting(_ statements: [Statement]) -> [Statement] {
     var own: Set<Statement.Topic> = []
     return statements.filter { statement in
-      guard !statement.text.isEmpty else { return false }
+      guard !statement.isEmpty else { return false }
       guard let topic = statement.topic else { return true }
       return !has(topic) && own.insert(topic).inserted
     }
@@ -20,7 +22,7 @@ struct StatementSelection {
 
   /// The findings, node problems or operations that are still to be described.
   func remaining<Item: Identifiable<String>>(_ items: [Item]) -> [Item] {
-    stated.isEmpty ? items : items.filter { !has(.item($0.id)) }
+    stated.isEmpty ? items : items.borrowed.filter { !has(.item($0.id)) }
   }
 }
 

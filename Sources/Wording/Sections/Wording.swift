@@ -15,6 +15,7 @@ package final class Wording {
   package let options: RenderOptions
   let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
+  private(set) lazy var standaloneFindings = facts.standaloneFindings
   private(set) lazy var syncDelays = SyncDelays(diagnosis)
   private(set) lazy var heartbeatsAfterOffline = HeartbeatsAfterOffline(diagnosis)
 
@@ -69,12 +70,13 @@ package final class Wording {
 
   /// The certain wrong listings of an instance, in time order.
   package func rows(of subject: Facts.Subject) -> [Facts.WrongListing] {
-    index.wrongListingsByIP[subject.ip, default: []].filter { $0.subject.isSame(as: subject) }
+    index.wrongListingsByIP[subject.ip, default: []].map { facts.wrongListings[$0] }
+      .filter { $0.subject.isSame(as: subject) }
   }
 
   /// The nodes that certainly listed the instance while this offline or removal was in force.
   func wrongListings(after operation: Facts.Operation) -> [ListedTime] {
-    index.wrongListingsByOperation[operation.id, default: []].byNode
+    index.wrongListingsByOperation[operation.id, default: []].map { facts.wrongListings[$0] }.byNode
   }
 
   /// The findings caused by a node problem, worst first.

@@ -6,11 +6,15 @@ import Outputs
 
 /// `nacoscope [analyze] SOURCE…`: read everything, write the report.
 enum AnalyzeCommand {
+  private static let manyFindings = 1_000
+
   static func run(
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     let known = try KnownIssuesFile.entries(options.knownFile, rules: engine.rules.map(\.id))
     var report = try engine.analyze(options, processEnvironment)
+    // The large arrays of the diagnosis cannot use the small blocks that the analysis has freed.
+    if report.findings.count > manyFindings { ProcessMemory.trim() }
     try UsageError.check(report, options)
     options.cluster?.complete(&report)
     report.match(known)

@@ -15,8 +15,6 @@ extension Facts.Finding {
   /// The end so far, if it continues.
   package var end: Int64 { interval.to ?? start }
 
-  package var isAboutCalls: Bool { calls != nil }
-
   /// True if consumers were left without an instance that works.
   var isOutage: Bool { isAboutCalls || isEmptyService }
 

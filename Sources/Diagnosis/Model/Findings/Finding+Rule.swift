@@ -1,10 +1,14 @@
 package import Analysis
 package import Detectors
+import Primitives
 
 // Properties from the rule's descriptor. A rule unknown to this release gets neutral defaults.
 extension Facts.Finding {
+  /// `Rule(rawValue:)` compares the id with every rule in turn.
+  private static let rulesByID = Dictionary(firstOf: Rule.allCases.map { ($0.rawValue, $0) })
+
   /// Nil for a rule of a later release, and for a node problem or issue as a finding.
-  package var knownRule: Rule? { Rule(rawValue: rule) }
+  package var knownRule: Rule? { Self.rulesByID[rule] }
   private var descriptor: RuleDescriptor? { knownRule?.descriptor }
 
   /// A grouping key shared by findings that differ only in their instance or node.

@@ -55,6 +55,8 @@ extension Facts {
     /// True once `brief` has dropped the details, so that only the title can be worded.
     package private(set) var isBrief = false
 
+    package var isAboutCalls: Bool { _calls.isSet }
+
     /// A copy with only the parts that a retraction needs.
     package var brief: Self {
       var brief = self

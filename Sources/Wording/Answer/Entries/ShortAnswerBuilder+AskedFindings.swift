@@ -12,9 +12,11 @@ extension ShortAnswerBuilder {
       var entry = event(
         sentence(finding.title), at: finding.interval.from, label: time(of: [finding]),
         evidence: finding.evidence)
-      let sentences = Sentences.split(formatted: wording.localized(finding.text)).prefix(
-        explainsFully ? .max : 1)
-      entry.statements.append(Statement(.explanation, sentences.joined(separator: words.gap)))
+      let explanation = Statement(.explanation) {
+        Sentences.split(formatted: wording.localized(finding.text)).prefix(explainsFully ? .max : 1)
+          .joined(separator: words.gap)
+      }
+      entry.statements.append(explanation)
       entry.rank = Int64(-place)
       return entry
     }.sorted(on: \.at, by: <)

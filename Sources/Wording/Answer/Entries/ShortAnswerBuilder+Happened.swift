@@ -36,7 +36,9 @@ extension ShortAnswerBuilder {
       let blocking = group.all.filter { !isCounted && !$0.missingInstances.isEmpty }.prefix(1)
       let missing = blocking.flatMap { statements.missingInstances(.impact, during: $0) }
       let caused = consequences(of: group.all)
-      let effects = selection.selecting(missing) + caused.map { Statement(.impact, describe($0)) }
+      let effects =
+        selection.selecting(missing)
+        + caused.map { alike in Statement(.impact) { describe(alike) } }
       let advice = first.isOver ? [] : ProblemGroupWording(wording).advice(group)
       var entry = Entry(
         at: first.interval.start,
@@ -136,8 +138,9 @@ extension ShortAnswerBuilder {
     if isRecent(period), fault.severity == .critical { entry.weight = .outage }
     let advice = isRecent(period) && !hasTask(like: fault) ? fault.advice : []
     if fault.isLoggedError, isHistory {
-      let pauses = SimilarFindingsWording(wording).pauses(in: alike)
-      entry.statements[0].text = paragraph(entry.gist, pauses)
+      entry.statements[0] = Statement(.harm) {
+        paragraph(title(of: alike), SimilarFindingsWording(wording).pauses(in: alike))
+      }
       // In long logs other events matter more than this advice, so give it its own line, which is dropped first.
       if !alike.allSatisfy(isResolvedByRestart) { entry.statements += first(.action, of: advice) }
     } else {
@@ -149,13 +152,14 @@ extension ShortAnswerBuilder {
   /// One entry for similar faults of instances, preceded by the operation that caused the first.
   private func entry(ofInstanceFaults alike: [Facts.Finding], described: inout Set<Int>) -> Entry {
     let fault = alike[0]
-    var lines = [Statement(.harm, title(of: alike, then: outcome(alike)))]
+    var lines = [Statement(.harm) { title(of: alike, then: outcome(alike)) }]
     var at = fault.interval.from
     if let index = wording.index.operation(of: fault), described.insert(index).inserted,
       !fault.matches(.operationFailed),
       let request = OperationWording(wording).sentence(facts.operations[index])
     {
-      lines = [Statement(.harm, request), Statement(.impact, lines[0].text)]
+      lines[0].role = .impact
+      lines.insert(Statement(.harm, request), at: 0)
       at = facts.operations[index].began ?? at
     }
     if fault.matches(.instanceExpired, .overdue) {

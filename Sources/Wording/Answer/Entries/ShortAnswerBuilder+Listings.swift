@@ -47,7 +47,7 @@ extension ShortAnswerBuilder {
     let missing = main.wrongListings.borrowed.filter {
       $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
     }
-    let kept = stale.isEmpty ? nil : entry(ofStale: stale).gist
+    let kept = stale.isEmpty ? nil : text(onStale: stale)
     return paragraph(kept, HarmWording(wording).text(onMissing: Harm(missing)))
   }
 
@@ -65,6 +65,10 @@ extension ShortAnswerBuilder {
 
   /// One entry for the rows of several instances, the longest first.
   private func entry(ofStale instances: [[Facts.WrongListing]]) -> Entry {
+    entry(text(onStale: instances), instances.flatMap(\.self))
+  }
+
+  private func text(onStale instances: [[Facts.WrongListing]]) -> RichText {
     let services = instances.grouped { $0[0].subject.serviceOnly }
     let listings = services.enumerated().map { order, alike in
       let subject = alike[0][0].subject
@@ -75,17 +79,18 @@ extension ShortAnswerBuilder {
         alike[0].allSatisfy(\.isOver)
           ? WordingAnswer.keptFor(time: time, what: name) : .keptSoFar(time: time, what: name))
     }
-    let rows = instances.flatMap(\.self)
     let message = WordingAnswer.keptMany(
       count: instances.count,
       listings: wording.abbreviatedList(listings, Self.maxServices, separator: words.listComma),
-      nodes: wording.enumeration(rows.map(\.node)))
-    return entry(words(message), rows)
+      nodes: wording.enumeration(instances.joined().map(\.node)))
+    return words(message)
   }
 
-  private func entry(_ text: RichText, _ rows: [Facts.WrongListing]) -> Entry {
+  private func entry(_ text: @autoclosure @escaping () -> RichText, _ rows: [Facts.WrongListing])
+    -> Entry
+  {
     let period = rows.interval
     let time = wording.period(period, isOver: rows.allSatisfy(\.isOver))
-    return event(text, at: period.from, label: time, weight: .outage, evidence: rows[0].evidence)
+    return event(text(), at: period.from, label: time, weight: .outage, evidence: rows[0].evidence)
   }
 }
