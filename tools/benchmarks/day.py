@@ -5,9 +5,10 @@
     day.py --baseline PROGRAM                  prints a markdown table, with another build in pairs
     day.py --corpus 2.5.1 --tenfold 2.5.1      also measures ten days, and exits with 1 if they take over 11 times as long
 
-Each corpus repeats a whole capture of Tests/accuracy/captures until the hours are covered. In each round, the pods that start or stop
-get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
-The logs are written to TMPDIR: a day of 3.0.3 or of five nodes needs up to 2 GB, and the other corpora 0.5 GB each.
+Each corpus but `wide` repeats a whole capture of Tests/accuracy/captures until the hours are covered. In each round, the pods that start
+or stop get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
+`wide` is one capture with a hundred times its pods (widen.py). It is always compared with a tenth of that width, with the same limit.
+The logs are written to TMPDIR: `wide` and a day of 3.0.3 or of five nodes need up to 3 GB, and the other corpora 0.5 GB each.
 """
 
 # mypy: allow-untyped-calls
@@ -19,7 +20,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import astuple, dataclass
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
@@ -28,6 +29,7 @@ sys.path.append(str(ROOT))
 
 import anchors  # noqa: E402
 import measure  # noqa: E402
+import widen  # noqa: E402
 
 from Tests.accuracy.scoring import archives  # noqa: E402
 
@@ -44,7 +46,8 @@ MAX_TENFOLD_RATIO = 11
 @dataclass
 class Corpus:
     capture: str
-    hours: float
+    hours: float = 0
+    width: int = 1
 
 
 CORPORA = {
@@ -52,6 +55,7 @@ CORPORA = {
     "3.0.3": Corpus("soak/3.0.3/offline-and-back", 24),
     "faults": Corpus("soak/2.5.1/an-hour", 10),
     "five-nodes": Corpus("wild/2.5.1/five-nodes", 24),
+    "wide": Corpus("wild/3.3.0/partial-faults", width=100),
 }
 
 
@@ -154,6 +158,8 @@ def append(file: Path, text: str) -> None:
 
 
 def generate(corpus: Corpus, folder: Path, hours: float) -> None:
+    if corpus.width > 1:
+        return widen.generate(archives.unpack(ROOT, corpus.capture), folder, corpus.width)
     sample = read_sample(corpus.capture)
     write_settings(sample, folder)
     count = timedelta(hours=hours) // sample.length + 1
@@ -194,16 +200,38 @@ def table_row(name: str, folder: Path, args: argparse.Namespace) -> dict[str, st
     }
     if args.baseline:
         row["time ratio to the baseline"] = ratio("baseline")
+        row["memory ratio to the baseline"] = f"{statistics.median(runs['one'].peak_mib / runs['baseline'].peak_mib for runs in rounds):.2f}"
     return row
 
 
-def tenfold_ratio(tool: str, short: Path, long: Path) -> float:
+def tenfold_runs(tool: str, short: Path, long: Path) -> tuple[Run, Run]:
     """Runs the long corpus once, between two runs of the short one, so that a drift in the machine's speed cancels out."""
-    # The first two reads of a new file cost the kernel several times as much as later ones, and the short corpus has had them.
+    # The first two reads of a new file cost the kernel several times as much as later ones.
     for _ in range(2):
-        subprocess.run(["cat", *measure.files_of(long)], stdout=subprocess.DEVNULL, check=True)
-    before, tenfold, after = (analyze(tool, folder).cpu_seconds for folder in (short, long, short))
-    return tenfold / statistics.mean([before, after])
+        subprocess.run(["cat", *measure.files_of(long), *measure.files_of(short)], stdout=subprocess.DEVNULL, check=True)
+    before, tenfold, after = (analyze(tool, folder) for folder in (short, long, short))
+    return Run(*map(statistics.mean, zip(astuple(before), astuple(after), strict=True))), tenfold
+
+
+def tenfold_ratio(tool: str, short: Path, long: Path) -> float:
+    short_run, long_run = tenfold_runs(tool, short, long)
+    return long_run.cpu_seconds / short_run.cpu_seconds
+
+
+def measure_corpus(name: str, work: Path, args: argparse.Namespace) -> tuple[dict[str, str], float | None]:
+    """The row of a corpus and, if it is measured, the time ratio of ten times the input."""
+    corpus, own, other = CORPORA[name], work / "own", work / "other"
+    hours = args.hours or corpus.hours
+    generate(corpus, own, hours)
+    if corpus.width > 1:
+        row = table_row(name, own, args)
+        generate(Corpus(corpus.capture, width=corpus.width // 10), other, hours)
+        return row, tenfold_ratio(args.tool, other, own)
+    row = table_row(f"{name}, {hours:g} h", own, args)
+    if name not in args.tenfold:
+        return row, None
+    generate(corpus, other, hours * 10)
+    return row, tenfold_ratio(args.tool, own, other)
 
 
 def table(rows: list[dict[str, str]], rounds: int) -> list[str]:
@@ -243,18 +271,13 @@ def main() -> None:
         return
     rows, failures = [], []
     for name in args.corpus:
-        corpus = CORPORA[name]
-        hours = args.hours or corpus.hours
         with tempfile.TemporaryDirectory() as work:
-            short, long = Path(work, "short"), Path(work, "long")
-            generate(corpus, short, hours)
-            rows.append(table_row(f"{name}, {hours:g} h", short, args))
-            if name in args.tenfold:
-                generate(corpus, long, hours * 10)
-                ratio = tenfold_ratio(args.tool, short, long)
-                rows[-1]["time ratio of ten times the hours"] = f"{ratio:.1f}"
-                if ratio > MAX_TENFOLD_RATIO:
-                    failures.append(f"{name}: ten times the hours take {ratio:.1f} times as long, more than {MAX_TENFOLD_RATIO}")
+            row, ratio = measure_corpus(name, Path(work), args)
+        if ratio is not None:
+            row["time ratio of ten times the input"] = f"{ratio:.1f}"
+            if ratio > MAX_TENFOLD_RATIO:
+                failures.append(f"{name}: ten times the input takes {ratio:.1f} times as long, more than {MAX_TENFOLD_RATIO}")
+        rows.append(row)
     rows += [table_row(name, Path(folder), args) for name, folder in args.also]
     lines = table(rows, args.rounds)
     print("\n".join(lines))

@@ -18,6 +18,8 @@ trap 'rm -rf "$work"' EXIT
   tools/benchmarks/repeat.py fixtures/expired-while-beating "$work/errors" --width 10 --rounds 40
   for name in 2.5.1 3.0.3 faults; do tools/benchmarks/day.py --corpus $name --generate "$work/$name"; done
   tools/benchmarks/day.py --corpus five-nodes --hours 4 --generate "$work/five-nodes"
+  python3 -m Tests.accuracy.scoring --unpack >&2
+  tools/benchmarks/widen.py .build/accuracy/wild/3.3.0/partial-faults "$work/wide" --times 20
   tools/benchmarks/storms.py --generate "$work" --megabytes 100
 } &
 NACOSCOPE_COUNTING_RUNTIME=$runtime tools/build/build-release --scratch-path .build/profile >&2
@@ -25,7 +27,7 @@ wait $!
 train() {
   LLVM_PROFILE_FILE="$work/%p.profraw" .build/profile/release/nacoscope "$@" --threads 1 --quiet --fail-on never >/dev/null
 }
-for logs in "$work"/{2.5.1,3.0.3,faults,five-nodes,corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
+for logs in "$work"/{2.5.1,3.0.3,faults,five-nodes,wide,corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
   train "$logs" --format json
   train "$logs" --brief
 done

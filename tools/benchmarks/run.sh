@@ -10,7 +10,7 @@
 #   ROUNDS=9           more rounds
 #   SIZE=1G            another size of the busy cluster, which is generated once in .build/corpus
 #
-# Needs python3, taskset, /usr/bin/time, ripgrep and 6 GB in TMPDIR.
+# Needs python3, taskset, /usr/bin/time, ripgrep and 8 GB in TMPDIR.
 set -euo pipefail
 shopt -s inherit_errexit
 cd "$(dirname "$0")/../.."
@@ -53,12 +53,14 @@ compared=("${common[@]}" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}")
 
 status=0
 tools/benchmarks/day.py "${compared[@]}" --tenfold 2.5.1 --also busy "$corpus" || status=1
+tools/benchmarks/recurring.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/weeks.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
 if $all; then
   for script in measure patterns commands; do "tools/benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done
   for script in growth consumers live; do "tools/benchmarks/$script.py" "${common[@]}" || status=1; done
+  tools/check/check-page --tool "$tool" --wide || status=1
   tools/benchmarks/registry.py --tool "$tool" || status=1
   for times in 1 100; do tools/benchmarks/alarm.py --tool "$tool" --times $times || status=1; done
 fi
