@@ -11,8 +11,7 @@ struct ManualTests {
   /// The pages whose commands run against example files.
   private static let runnable = [
     "README", "docs/symptoms", "docs/collecting", "docs/answer", "docs/following", "docs/reports",
-    "docs/status", "docs/sources", "docs/layouts", "docs/many-clusters", "docs/assistants",
-    "docs/events", "docs/contributing/tasks",
+    "docs/status", "docs/many-clusters", "docs/events", "docs/contributing/tasks",
   ].map { "\($0).md" }
 
   private static func text(_ page: String) throws -> String {
@@ -58,7 +57,7 @@ struct ManualTests {
       for name in ["before.json", "after.json", "reports/shop.json"] {
         try files.copyItem(at: report, to: place.appendingPathComponent(name))
       }
-      try ManualTests.blocks("yaml", of: "docs/layouts.md").first?.write(
+      try ManualTests.blocks("yaml", of: "docs/collecting.md").first?.write(
         to: place.appendingPathComponent("layouts.yml"), atomically: true, encoding: .utf8)
       let archive = "exec tar cz -C '\(place.path)/incident/node1/' ."
       let logs = "'\(place.path)/incident/node1'/*.log"

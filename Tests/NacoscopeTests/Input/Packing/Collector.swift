@@ -1,6 +1,6 @@
 import Foundation
 
-/// One of the forms in which `docs/sources.md` says that logs can be saved.
+/// One of the forms in which `docs/collecting.md` says that logs can be saved.
 struct Collector: Sendable {
   typealias Record = SavedLogs.Record
   typealias Log = (path: String, records: [Record])
