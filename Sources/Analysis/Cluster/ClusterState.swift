@@ -464,6 +464,7 @@ package final class ClusterState {
     recent.departures.append(
       RecentEvents.InstanceDeparture(
         at: event.at, service: service, instance: instance, host: host, isV1: isV1,
+        isDeregistration: event.kind == .clientRemove && names.isConnection(event.client),
         citation: Citation(event)))
   }
 

@@ -48,6 +48,8 @@ package struct RecentEvents: Sendable {
     package var host: NameID
     /// True if the node stores the service as 1.x data, where each removal has its own cause.
     package var isV1: Bool
+    /// True if a gRPC client lost the service but kept its connection, which only its own request can cause.
+    package var isDeregistration: Bool
     package var citation: Citation
     package var node: NodeID { citation.node }
   }

@@ -42,9 +42,9 @@ struct ServiceRules: Detector {
       departures.prefetch(after: number, before: leavings.upperBound, clusterState)
       let leaving = clusterState.recent.departures[number]
       // A requested removal is not flapping.
-      guard !clusterState.isRequested(leaving), !Self.wasAskedUnseen(leaving, clusterState) else {
-        continue
-      }
+      guard !leaving.isDeregistration, !clusterState.isRequested(leaving),
+        !Self.wasAskedUnseen(leaving, clusterState)
+      else { continue }
       // A server that wakes removes whatever it has not heard from.
       if let sleep = clusterState.sleeps.last, leaving.at - sleep.upperBound <= Tolerance.oneExpiry
       {

@@ -157,6 +157,27 @@ struct ServiceRuleTests {
     #expect(scene.judged(to: 9_500).findings(.serviceFlapping).isEmpty)
   }
 
+  @Test(
+    "A gRPC provider flaps by losing its connections, not by deregistering, also in a peer's logs",
+    arguments: [true, false], [1, 2])
+  func copies(deregisters: Bool, peer: Int) {
+    var scene = Scenario(nodes: 2)
+    for number in 0..<6 {
+      let second = 10 + Double(number) * 20
+      let client = "\(Scenario.at(second - 2).milliseconds)_10.0.1.21_400\(number)"
+      let (service, id) = (scene.service("orders"), scene.client(client))
+      func add(_ kind: EventKind, at time: Double) {
+        scene.add(peer, kind, .namingServer, at: time) { event, _ in
+          (event.service, event.client) = (service, id)
+        }
+      }
+      add(.clientChange, at: second)
+      if deregisters { add(.clientRemove, at: second + 5) }
+      scene.disconnect(peer, client, at: second + 10)
+    }
+    #expect(scene.judged(to: 150).findings(.serviceFlapping).count == (deregisters ? 0 : 1))
+  }
+
   @Test("Unexplained simultaneous departures from one host form one finding")
   func host() throws {
     var scene = Scenario(nodes: 1)
@@ -173,6 +194,29 @@ struct ServiceRuleTests {
     let found = scene.judged(to: 100).findings(.hostGone)
     #expect(found.map(\.grade) == ["notice likely"])
     #expect(found.first?.detail == "10.0.1.30" && found.first?.measured[.count] == 2)
+  }
+
+  @Test(
+    "An address that is listed in two namespaces leaves only the one whose list lost it",
+    arguments: [
+      ("test/orders", "orders"), ("orders", "test/orders"), ("dev/orders", "test/orders"),
+    ])
+  func twoNamespaces(leaves: String, stays: String) {
+    var scene = Scenario(nodes: 1)
+    scene.isTicking = false
+    func add(_ kind: EventKind, _ service: String, at second: Double, isSingleLine: Bool = false) {
+      let target = scene.instance(service, Self.a)
+      scene.add(1, kind, .namingEvent, at: second) {
+        ($0.instance, $0.service, $0.b) = (target, $1.service(target), isSingleLine ? 1 : 0)
+      }
+    }
+    add(.listed, leaves, at: 1)
+    add(.listed, stays, at: 2)
+    add(.unlisted, "orders", at: 20, isSingleLine: true)
+    add(.unlisted, leaves, at: 20)
+    let expected = scene.service(leaves)
+    let departures = scene.judged(to: 21).clusterState.recent.departures
+    #expect((departures.first..<departures.end).map { departures[$0].service } == [expected])
   }
 
   @Test("Expired or deregistered instances do not give host-gone")

@@ -25,6 +25,8 @@ final class InstanceStorage {
 
   /// Applies a change from naming-event.log, which matters only where the datums do not show it.
   func applyListChange(_ event: inout Event, _ cluster: ClusterState) {
+    // `{IP-DEAD}` names no namespace, but the list that follows it does.
+    if event.kind == .unlisted, event.b == 1, isListedInSeveralNamespaces(event) { return }
     let hasDatums = cluster.coverage.showsDatums(on: event.node, at: event.at)
     guard event.kind == .listed, event.isStillListed else {
       let isMissing = event.kind == .unlisted && event.b == 0 && twins.removeAssumed(event)
@@ -119,24 +121,25 @@ final class InstanceStorage {
 
   /// Sets an event's namespace if its node has the instance in exactly one other namespace.
   private func findNamespace(_ event: inout Event) {
-    let service = event.service
-    guard !event.instance.isNone, names.namespace(service) == "public",
+    guard !event.instance.isNone, names.namespace(event.service) == "public",
       !isRecentlyListed(event.instance, on: event.node, at: event.at)
     else { return }
+    let found = namesakes(of: event).filter { isRecentlyListed($0, on: event.node, at: event.at) }
+    guard found.count == 1 else { return }
+    event.instance = found[0]
+    event.service = names.service(found[0])
+  }
+
+  private func isListedInSeveralNamespaces(_ event: Event) -> Bool {
+    namesakes(of: event).count { listedUntil[$0.key(on: event.node)] == .distantFuture } > 1
+  }
+
+  /// The known instances with the event's address, service name and group, in all namespaces.
+  private func namesakes(of event: Event) -> [InstanceID] {
     servicesByName.learn(names)
-    let address = names.address(event.instance)
-    var found: InstanceID?
-    for other in servicesByName.of(service, names)
-    where other != service && names.group(other) == names.group(service) {
-      guard let instance = names.knownInstance(other, address),
-        isRecentlyListed(instance, on: event.node, at: event.at)
-      else { continue }
-      if found != nil { return }
-      found = instance
-    }
-    guard let found else { return }
-    event.instance = found
-    event.service = names.service(found)
+    let (address, group) = (names.address(event.instance), names.group(event.service))
+    return servicesByName.of(event.service, names).filter { names.group($0) == group }
+      .compactMap { names.knownInstance($0, address) }
   }
 
   func recordPersistence(_ instance: InstanceID, _ isPersistent: Bool) {
