@@ -65,7 +65,9 @@ package struct FollowFeed {
     incidents.adopt(diagnosis, at: moment, lacksOldLogs: lacksOldLogs)
     operations.adopt(diagnosis.facts, at: moment, includingWaiting: true)
     lateChanges?.adopt(diagnosis, at: moment)
-    if let horizon { operations.horizon = horizon }
+    guard let horizon else { return }
+    operations.horizon = horizon
+    if moment.isLast { operations.completedUntil = horizon }
   }
 
   /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.

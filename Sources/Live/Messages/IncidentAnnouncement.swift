@@ -32,9 +32,10 @@ struct IncidentAnnouncement {
       merged?.wasPrinted = earlier.contains(where: \.wasPrinted)
     }
     // The state file has only the ids of what an earlier run announced.
-    if let saved = merged, saved.lead == nil {
-      merged?.causes += incident.causes.filter { saved.members[$0.id] != nil }.map(\.brief)
-    }
+    let restored = Set(earlier.flatMap(\.restoredIDs))
+    let announced = incident.causes.filter { restored.contains($0.id) }
+    merged?.causes += announced.map(\.brief)
+    merged?.restoredIDs = restored.subtracting(announced.map(\.id))
     previous = merged
     if !moment.disconnected.isEmpty {
       let ids = Set(incident.memberIDs)

@@ -31,6 +31,8 @@ package struct OperationFeed {
   private var tracker = ChangeTracker(nil)
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
   var horizon = Int64.min
+  /// The end of a previous run that analysed its logs to their last line, and so printed all that they show.
+  var completedUntil = Int64.min
   private var routine = LineAllowance<Folded>.scarce
   private var troubled = LineAllowance<Folded>.generous
   /// The number of operations that were printed or folded.
@@ -57,6 +59,8 @@ package struct OperationFeed {
     for (progress, before, at) in due.sorted(on: \.at, by: <) {
       if before == nil { count += 1 }
       record(progress, after: before)
+      let isOld = (progress.isWaiting ? progress.began : at) < completedUntil
+      if before != nil, isOld { continue }
       lines += flush(at: at)
       let hasTrouble = before != nil || progress.isWaiting || progress.hasGoneWrong
       func counted(_ earlier: Folded?) -> Folded {

@@ -43,6 +43,8 @@ struct ChangeTracker {
     var began: Int64?
     /// The causes that its messages have given.
     var causes: [Facts.Finding] = []
+    /// The members that a previous run has reported, and that this run has not yet recognised as causes.
+    var restoredIDs: Set<String> = []
     var wasPrinted = true
     var isMissing = false
 

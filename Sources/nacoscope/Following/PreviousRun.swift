@@ -1,5 +1,6 @@
 import Input
 import Outputs
+import Primitives
 
 /// The extent of the run that wrote the state file.
 struct PreviousRun {
@@ -45,7 +46,7 @@ struct LogStartTimes {
   init(_ report: Facts, isFinal: Bool = false) {
     self.isFinal = isFinal
     for node in report.nodes {
-      for log in node.logs { begins["\(node.id)/\(log.log)"] = log.span.from }
+      for log in node.logs { begins["\(node.id.unredacted)/\(log.log)"] = log.span.from }
     }
   }
 
