@@ -50,7 +50,7 @@ _LINES = {
         rf"{_TIME}(?: \(since (?P<since>{CLOCK})\))?(?: after its offline or stop)?"
         r"(?:: (?P<names>.+?))?\.(?= |$)"
         r"(?: (?P<others>(?:So \w+ \d+ more|\d+ more \w+ \w+ affected earlier).*?)\.)?"
-        rf"(?: Longest: (?P<longest>{LENGTH}) \((?P<service>.+) on (?P<where>{_NODES})\)\.)?"
+        rf"(?: Longest: (?P<minimum>at least )?(?P<longest>{LENGTH}) \((?P<service>.+) on (?P<where>{_NODES})\)\.)?"
     )
     for kind, predicate in _PREDICATES.items()
 }
@@ -216,10 +216,10 @@ def _fits(own: list[Row], group: _Group, facts: IncidentFacts) -> bool:
         return True
     lowest, highest = _bounds(group.time)
     times = times_ms(own)
-    is_unbroken = len(times) == len(own)
-    return (is_unbroken or group.is_broken) and all(
-        lowest - ROUNDING_MS <= time <= highest + ROUNDING_MS for time in times
-    )
+    if not group.is_broken:
+        # Without "on and off", the time must also be true of each period.
+        times += [row.end - row.begin for row in own]
+    return all(lowest - ROUNDING_MS <= time <= highest + ROUNDING_MS for time in times)
 
 
 def _can_divide(instances: list[list[Row]], groups: list[_Group], facts: IncidentFacts) -> bool:
@@ -260,6 +260,7 @@ def _is_longest(claim: re.Match[str], instances: list[list[Row]], facts: Inciden
         return (
             is_named(own[0], claim["service"])
             and abs(max(times) - claimed) <= ROUNDING_MS
+            and bool(claim["minimum"]) == any(row.is_cut_short for row in own)
             and min(times) >= max(1, max(times) - REPAIR_MS)
         )
 

@@ -32,6 +32,7 @@ class Row(NamedTuple):
     subscribers: int
     # The begin and end of the part in which the node listed nothing, and whether that is over.
     empty: tuple[int, int, bool] | None
+    is_cut_short: bool
 
 
 def rows_of(report: tool.Json) -> list[Row]:
@@ -55,6 +56,7 @@ def rows_of(report: tool.Json) -> list[Row]:
                 *(row["kind"], instance, subject["ip"], row["node"], *period(row)),
                 *(numbers[row["incident"]], row["subscribers"]),
                 period(row["empty"]) if row["empty"] else None,
+                row["cutShort"],
             )
         )
     return rows
@@ -76,7 +78,9 @@ def of_kind(rows: list[Row], kind: str) -> list[Row]:
         if merged and merged[-1][:4] == row[:4] and row.begin <= merged[-1].end:
             last = merged[-1]
             merged[-1] = last._replace(
-                end=max(last.end, row.end), is_over=last.is_over and row.is_over
+                end=max(last.end, row.end),
+                is_over=last.is_over and row.is_over,
+                is_cut_short=last.is_cut_short or row.is_cut_short,
             )
         else:
             merged.append(row)
