@@ -20,6 +20,8 @@ from .access import require_clean_audit
 
 # Three periods of the readiness probe.
 PROBED_SECONDS = 15
+# A stop counts once two reads have seen it. Reads take at most a tenth of the time, so on a saturated machine they are 20 s apart.
+START_SECONDS = 45
 # Longer than the minute after which a lost connection is an alert.
 SLOW_START_SECONDS = 70
 
@@ -106,7 +108,9 @@ def chart_rollout(namespace: Namespace) -> None:
     namespace.create("v1", "Secret", "nacoscope-login", stringData={"username": USERNAME, "password": PASSWORD})
     pod = _install(namespace, "alerts.secret=alerts", "extraArgs={--interval,2s}")
     namespace.wait_until_ready(pod)
-    for name, node, seconds in zip(reversed(PODS), reversed(nacos.api.nodes), (SLOW_START_SECONDS, 15, 15)):
+    # One readable node makes the pod ready, but a member that has never answered is no restart.
+    wait_for_metric(namespace, pod, r"nacoscope_readable_nodes\S* 3")
+    for name, node, seconds in zip(reversed(PODS), reversed(nacos.api.nodes), (SLOW_START_SECONDS, START_SECONDS, START_SECONDS)):
         node.is_down = True
         nacos.replace(name)
         time.sleep(seconds)
@@ -117,7 +121,7 @@ def chart_rollout(namespace: Namespace) -> None:
     log = namespace.kubectl("logs", pod)
     require_text("the log", log, never=["WARNING", "CRITICAL", "exclude-member"])
     notices = re.findall(r"NOTICE +new +(.*)", log)
-    require(sum("has a known bug" in title for title in notices) == 1, "the bug of 3.0.3 is not one notice", log)
+    require(sum("known bug" in title for title in notices) == 1, "the bugs of 3.0.3 are not one notice", log)
     require(len(notices) == 2, "the rollout is not one notice", log)
     require(not alerts, "the rollout caused an alert", "".join(alerts))
 
