@@ -1,7 +1,9 @@
 package import Analysis
 package import Primitives
 
-/// What follows from a kind of line. The texts are in texts/events.yml.
+/// What follows from a kind of line.
+///
+/// The texts are in texts/events.yml.
 package struct Consequence: Sendable {
   /// What the line shows, the most telling first.
   package enum Effect: String, Comparable, CaseIterable, Sendable {

@@ -30,7 +30,9 @@ final class ArchiveReader {
   /// The result of a read that `read` has yet to return.
   private var peeked: [UInt8]??
 
-  /// The number of the archive that has the current member, from 1. A stream can hold several tar archives.
+  /// The number of the archive that has the current member, from 1.
+  ///
+  /// A stream can hold several tar archives.
   private(set) var archiveNumber = 1
 
   static let readSize = 256 * 1024

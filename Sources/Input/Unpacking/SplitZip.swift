@@ -1,6 +1,8 @@
 import Primitives
 
-/// Recognises the later parts of a split zip. Only the first part begins with a signature.
+/// Recognises the later parts of a split zip.
+///
+/// Only the first part begins with a signature.
 ///
 /// Source: PKWARE's APPNOTE.TXT, 4.3.16 and 8.3.
 enum SplitZip {
