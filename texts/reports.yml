@@ -838,6 +838,7 @@ WordingScope:
   knownUntil: {en: 'known until {until}: {because}', zh: '已知：{because}（至 {until}）'}
   knownOver: {en: '{entry} was a known issue until {until}; it is reported again', zh: '{entry} 的已知期限 {until} 已过：重新报告'}
   knownUnused: {en: '{entry} matches nothing', zh: '{entry} 没有匹配任何发现'}
+  knownOverruled: {en: '{entry} does not hide an instance that is still wrong', zh: '{entry} 不会隐藏状态仍然有误的实例'}
   rejectedInput: {en: 'No result: some logs cannot be analysed in this form.', zh: '无法得出结论：部分日志无法以当前形式分析。'}
   nothingInRest: {en: 'Nothing went wrong in the logs that could be read.', zh: '就已读取的日志而言，未发现异常。'}
   skippedErrors:
@@ -1807,7 +1808,7 @@ WordingMechanism:
 
 # The life of an instance, by `ProviderLife.Stage.Kind`.
 enum WordingStage:
-  running: {en: 'registered before the logs begin', zh: '日志开始前已注册'}
+  running: {en: 'registered at an unknown time', zh: '注册时间不详'}
   registered: {en: 'registered at {time}', zh: '{time} 注册'}
   reconnecting: {en: 'lost its connection at {time}', zh: '{time} 连接中断'}
   reconnected: {en: 'reconnected at {time}', zh: '{time} 重新连接'}

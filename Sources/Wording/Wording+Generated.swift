@@ -714,6 +714,7 @@ package struct WordingScope: MessageArgument, Hashable {
   package static func `knownUntil`(because: any MessageArgument, until: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("known until {until}: {because}", "已知：{because}（至 {until}）"), ["because": because.message, "until": until.message])) }
   package static func `knownOver`(entry: any MessageArgument, until: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{entry} was a known issue until {until}; it is reported again", "{entry} 的已知期限 {until} 已过：重新报告"), ["entry": entry.message, "until": until.message])) }
   package static func `knownUnused`(entry: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{entry} matches nothing", "{entry} 没有匹配任何发现"), ["entry": entry.message])) }
+  package static func `knownOverruled`(entry: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{entry} does not hide an instance that is still wrong", "{entry} 不会隐藏状态仍然有误的实例"), ["entry": entry.message])) }
   package static var `rejectedInput`: Self { Self(message: Message(generated: Bilingual("No result: some logs cannot be analysed in this form.", "无法得出结论：部分日志无法以当前形式分析。"))) }
   package static var `nothingInRest`: Self { Self(message: Message(generated: Bilingual("Nothing went wrong in the logs that could be read.", "就已读取的日志而言，未发现异常。"))) }
   package static func `skippedErrors`(count: any CountedArgument, files: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Skipped {count} ERROR {count|line|lines} in {files}; pass {count|it|them} to `nacoscope explain`.", "已跳过 {files} 中的 {count} 行 ERROR 日志，可交给 `nacoscope explain` 解读。"), ["count": count.message, "files": files.message])) }
@@ -1638,7 +1639,7 @@ package enum WordingStage: String, CaseIterable, Sendable { case `running`, `reg
 extension WordingStage {
   package func message(time: any MessageArgument) -> Message {
     switch self {
-    case .`running`: return Message(generated: Bilingual("registered before the logs begin", "日志开始前已注册"))
+    case .`running`: return Message(generated: Bilingual("registered at an unknown time", "注册时间不详"))
     case .`registered`: return Message(generated: Bilingual("registered at {time}", "{time} 注册"), ["time": time.message])
     case .`reconnecting`: return Message(generated: Bilingual("lost its connection at {time}", "{time} 连接中断"), ["time": time.message])
     case .`reconnected`: return Message(generated: Bilingual("reconnected at {time}", "{time} 重新连接"), ["time": time.message])

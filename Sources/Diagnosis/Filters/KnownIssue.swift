@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 package import Primitives
 
 extension Facts {
@@ -19,6 +20,8 @@ extension Facts {
     package var isExpired = false
     /// Ids of the findings and node problems that the entry matches.
     package var matches: [String] = []
+    /// Ids of the findings that it would match, if their instances were not still wrong.
+    package var overruled: [String] = []
 
     package init(
       rule: String, about: InputText? = nil, until: String? = nil, because: InputText, line: Int = 0
@@ -33,9 +36,10 @@ extension Facts {
 
   /// Records which findings and node problems each `--known` entry matches.
   ///
-  /// The consequences of a matched node problem match too, except for unresolved findings about an instance.
+  /// The consequences of a matched node problem match too, except for unresolved findings about an instance. No entry
+  /// matches a finding whose instance is still wrong, or one in `exempt`.
   /// - Complexity: O(findings × entries)
-  package mutating func match(_ entries: [KnownIssue]) {
+  package mutating func match(_ entries: [KnownIssue], exempt: Set<String> = []) {
     known = entries
     guard !entries.isEmpty else { return }
     let today = lastDay
@@ -57,9 +61,28 @@ extension Facts {
       let isLeft = finding.isAboutInstance && finding.healed == false
       places[finding.id] = place(finding.rule, finding.names) ?? (isLeft ? nil : causes[finding.id])
     }
+    let overruled = exempt.union(findingsAboutWrongInstances)
     for id in nodeProblems.map(\.id) + findings.map(\.id) {
-      if let place = places[id] { known[place].matches.append(id) }
+      guard let place = places[id] else { continue }
+      if overruled.contains(id) {
+        known[place].overruled.append(id)
+      } else {
+        known[place].matches.append(id)
+      }
     }
+  }
+
+  /// The ids of the findings about instances that some node or consumer lists wrongly when the logs end.
+  private var findingsAboutWrongInstances: [String] {
+    let rows = wrongListings.filter { !$0.isOver }
+    let subjects = rows.map(\.subject) + unresolvedIssues.map(\.subject)
+    let wrong = Dictionary(grouping: subjects.filter { $0.ip != nil }, by: \.address)
+    func hasWrongInstance(_ finding: Finding) -> Bool {
+      if finding.healed == false, finding.isAboutLists { return true }
+      guard finding.healed != true else { return false }
+      return wrong[finding.subject.address]?.contains(where: finding.subject.coversService) == true
+    }
+    return rows.compactMap(\.finding) + findings.filter(hasWrongInstance).map(\.id)
   }
 
   /// The date of the last record in the nodes' time zone, or empty if there is none.
@@ -77,17 +100,14 @@ extension Facts {
   fileprivate var hasKnownProblems: Bool { known.contains { !$0.matches.isEmpty } }
 
   /// The facts without the problems acknowledged in `--known`; answers and alerts are based on it.
+  ///
+  /// The tasks about instances and the wrong listings that go on remain, whatever their cause.
   /// - Complexity: O(findings); O(1) where nothing is known
   package var withoutKnown: Facts {
     guard hasKnownProblems else { return self }
     let ids = Set(known.flatMap(\.matches))
-    let targets = Dictionary(
-      grouping: findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map(\.subject),
-      by: \.address)
     var copy = without(ids)
-    copy.unresolvedIssues.removeAll { issue in
-      targets[issue.subject.address]?.contains { $0.coversService(of: issue.subject) } == true
-    }
+    copy.wrongListings = wrongListings.filter { !$0.isOver || !$0.isCovered(by: ids) }
     // Otherwise the answer would say that all nodes were healthy.
     if copy.nodeProblems.count < nodeProblems.count { copy.includesNodeProblems = false }
     return copy
@@ -100,11 +120,7 @@ extension Facts {
     copy.nodeProblems.removeAll { ids.contains($0.id) }
     copy.removeConsequences(where: ids.contains)
     copy.findings.removeAll { ids.contains($0.id) }
-    // A known cause does not excuse a request that a node still contradicts.
-    copy.wrongListings.removeAll { row in
-      if let cause = row.cause, ids.contains(cause) { return row.isOver || row.operations.isEmpty }
-      return row.finding.map(ids.contains) == true
-    }
+    copy.wrongListings.removeAll { $0.isCovered(by: ids) }
     return copy
   }
 
@@ -114,7 +130,20 @@ extension Facts {
   }
 }
 
+extension Facts.WrongListing {
+  /// True if its cause or its finding has one of these ids; a cause does not cover a request that is still contradicted.
+  fileprivate func isCovered(by ids: Set<String>) -> Bool {
+    if let cause, ids.contains(cause) { return isOver || operations.isEmpty }
+    return finding.map(ids.contains) == true
+  }
+}
+
 extension Facts.Finding {
+  /// True if it says that nodes or consumers have different states of an instance.
+  fileprivate var isAboutLists: Bool {
+    subject.ip != nil && [.syncMissing, .splitView, .listsDiffer].contains(Rule(rawValue: rule))
+  }
+
   /// All node and subject names by which a user can select this finding.
   var names: [InputText] {
     let named = [nodes.operated, nodes.executed, nodes.owner, nodes.from, nodes.to]

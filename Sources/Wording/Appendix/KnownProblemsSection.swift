@@ -17,8 +17,7 @@ package struct KnownProblemsSection: SectionBuilder {
       guard !entry.matches.isEmpty else {
         let name = wording.codes(
           [InputText(entry.rule), entry.about].compactMap(\.self), separator: " ")
-        let over = WordingScope.knownOver(entry: name, until: entry.until ?? "")
-        return [wording.asSentence(words(entry.isExpired ? over : .knownUnused(entry: name)))]
+        return [wording.asSentence(words(WordingScope(unmatched: entry, name: name)))]
       }
       let limited = entry.until.map { WordingScope.knownUntil(because: entry.because, until: $0) }
       let reason = words(limited ?? .known(because: entry.because))
@@ -27,5 +26,16 @@ package struct KnownProblemsSection: SectionBuilder {
       }
     }
     return wording.section(.known, [.list(items)])
+  }
+}
+
+extension WordingScope {
+  /// Says why an entry of `--known` hides nothing.
+  package init(unmatched entry: Facts.KnownIssue, name: any MessageArgument) {
+    if entry.isExpired {
+      self = .knownOver(entry: name, until: entry.until ?? "")
+    } else {
+      self = entry.overruled.isEmpty ? .knownUnused(entry: name) : .knownOverruled(entry: name)
+    }
   }
 }

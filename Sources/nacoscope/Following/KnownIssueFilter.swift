@@ -9,6 +9,8 @@ struct KnownIssueFilter {
   private(set) var present: Set<String> = []
   /// The ids that the previous run suppressed, kept until its findings are marked as reported.
   private var former: Set<String> = []
+  /// The findings that were reported because their instance was wrong; they stay visible, so that their end is reported too.
+  private var exempt: Set<String> = []
 
   static let section = "known-findings/1"
 
@@ -28,13 +30,14 @@ struct KnownIssueFilter {
   /// The report with the findings that each entry matches.
   func matched(_ report: Facts) -> Facts {
     var whole = report
-    whole.match(entries)
+    whole.match(entries, exempt: exempt)
     return whole
   }
 
   mutating func partition(_ report: Facts) -> (whole: Diagnosis, reported: Diagnosis) {
     let whole = Diagnosis(matched(report))
     present = Set(whole.facts.known.flatMap(\.matches))
+    exempt = Set(whole.facts.known.flatMap(\.overruled))
     return (whole, whole.withoutKnown)
   }
 

@@ -199,9 +199,7 @@ struct KnownIssueWarnings {
     for entry in report.known where entry.isExpired || isLast && entry.matches.isEmpty {
       let what = [InputText(entry.rule), entry.about].compactMap(\.self).joined(separator: " ")
       let name: InputText = "'\(what)'"
-      let says: WordingScope =
-        entry.isExpired
-        ? .knownOver(entry: name, until: entry.until ?? "") : .knownUnused(entry: name)
+      let says = WordingScope(unmatched: entry, name: name)
       let line = says.message.text(in: processEnvironment.language)
       let remark: InputText = "\(options.knownFile ?? ""):\(entry.line): \(line)"
       if printed.insert(remark).inserted { processEnvironment.printMessage(remark) }

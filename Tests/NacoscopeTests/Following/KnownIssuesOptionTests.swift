@@ -67,6 +67,32 @@ struct KnownIssuesOptionTests {
     }
   }
 
+  @Test(
+    "an instance that is still wrong stays a task, even if every rule and cause is known",
+    arguments: [
+      ("heartbeat-after-offline", "10.0.1.21"), ("clicked-node-behind-1.4.7", "10.77.0.112"),
+      ("clicked-node-behind-3.0.3", "orders"), ("sync-missing", "10.0.1.21"),
+    ])
+  func stillWrong(fixture: String, instance: String) throws {
+    let (logs, facts) = (Fixture(fixture).directory.path, Fixture(fixture).report)
+    let rules = Set(facts.findings.map(\.rule) + facts.nodeProblems.compactMap(\.kind?.rawValue))
+    try withFile(rules.map { "- {rule: \($0), because: x}\n" }.joined()) { file in
+      let answer = try ToolRunner.run([logs, "--known", file, "--brief"])
+      let tasks = answer.out.components(separatedBy: "LEFT TO DO").dropFirst().first
+      #expect(answer.status == 1 && tasks?.contains(instance) == true, "\(answer.out)")
+      let followed = try ToolRunner.run(["follow", logs, "--known", file, "--until-idle", "0"])
+      #expect(followed.status == 1 && followed.out.contains(instance), "\(followed.out)")
+    }
+  }
+
+  @Test("an entry that cannot apply says why") func overruled() throws {
+    try withFile("- {rule: heartbeat-after-offline, because: x}\n") { file in
+      let logs = Fixture("heartbeat-after-offline").directory.path
+      let answer = try ToolRunner.run([logs, "--known", file])
+      #expect(answer.err.hasSuffix("does not hide an instance that is still wrong\n"))
+    }
+  }
+
   @Test("a restarted follow reports an issue that is no longer known", .fullRunOnly)
   func over() throws {
     try withFile("- {rule: cut-off, because: x}\n") { file in
