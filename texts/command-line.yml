@@ -16,30 +16,11 @@ commands:
     says: {en: 'read the logs and report what happened (the default command)', zh: '读取日志并报告发生了什么（默认命令）'}
     details:
       en: |-
-        Reads the logs of all nodes and reports what is left to do, what happened, and why. A terminal gets the short answer; a file or a pipe gets the full report. Add the name of a service, an IP, an ip:port or a node to see only that.
+        Reads the logs of all nodes and reports what is left to do, what happened, and why. A terminal gets the answer, which is short; a file or a pipe gets the full report. Add the name of a service, an IP, an ip:port or a node to see only that.
 
         {source}
       zh: |-
-        读取所有节点的日志，报告还有什么待处理、发生了什么以及原因。在终端上显示简短的答案；写入文件或管道时输出完整报告。加上服务名、IP、ip:port 或节点名，则只显示与之相关的内容。
-
-        {source}
-  status:
-    operands: 'SOURCE… [WHAT]'
-    least: 1
-    formats: [txt, md, json]
-    examples: ['status nacos://nacos.example', 'status /logs --service orders --watch', 'status /logs 10.0.4.1 --expect offline']
-    says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
-    details:
-      en: |-
-        Shows the state at the end of the logs or at --until, or with nacos:// what the nodes answer now. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted responses of 'curl …/instance/list'.
-
-        Exit status: 1 if nodes or consumers disagree, 2 if some input cannot be read or nothing matches, else 0. With --expect: 0 if the instance has that state everywhere, 1 if not yet, 2 if the logs or the nodes cannot show it.
-
-        {source}
-      zh: |-
-        显示日志结束时（或 --until 时）的状态，或使用 nacos:// 时各节点当前的应答，列出已下线、不健康、权重为 0 或状态不一致的实例。给出 WHAT（服务、IP 或 ip:port）、--service 或 --all 时列出所有匹配的实例。也可读取保存或粘贴的 'curl …/instance/list' 响应。
-
-        退出状态：节点或消费者不一致时为 1，部分输入无法读取或没有匹配的实例时为 2，否则为 0。指定 --expect 时：实例处处都是该状态为 0，尚未达到为 1，无法判断为 2。
+        读取所有节点的日志，报告还有什么待处理、发生了什么以及原因。在终端上显示简短的结论；写入文件或管道时输出完整报告。加上服务名、IP、ip:port 或节点名，则只显示与之相关的内容。
 
         {source}
   sync:
@@ -78,6 +59,25 @@ commands:
         列出之后客户端仍在运行的每次下线或注销。心跳记录在访问日志中，统计到实例重新上线或重新注册为止。gRPC 客户端不发送心跳，因此显示其连接保持了多久。WHAT 是服务、IP、ip:port 或收到请求的节点。文本和 Markdown 只列出前几行，加上 --all 则全部列出；CSV 和 JSON 总是包含全部。
 
         退出状态：有实例重新出现时为 1，日志缺失或无法读取时为 2，否则为 0。
+
+        {source}
+  status:
+    operands: 'SOURCE… [WHAT]'
+    least: 1
+    formats: [txt, md, json]
+    examples: ['status nacos://nacos.example', 'status /logs --service orders --watch', 'status /logs 10.0.4.1 --expect offline']
+    says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
+    details:
+      en: |-
+        Shows the state at the end of the logs or at --until, or with nacos:// what the nodes answer now. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted responses of 'curl …/instance/list'.
+
+        Exit status: 1 if nodes or consumers disagree, 2 if some input cannot be read or nothing matches, else 0. With --expect: 0 if the instance has that state everywhere, 1 if not yet, 2 if the logs or the nodes cannot show it.
+
+        {source}
+      zh: |-
+        显示日志结束时（或 --until 时）的状态，或使用 nacos:// 时各节点当前的应答，列出已下线、不健康、权重为 0 或状态不一致的实例。给出 WHAT（服务、IP 或 ip:port）、--service 或 --all 时列出所有匹配的实例。也可读取保存或粘贴的 'curl …/instance/list' 响应。
+
+        退出状态：节点或消费者不一致时为 1，部分输入无法读取或没有匹配的实例时为 2，否则为 0。指定 --expect 时：实例处处都是该状态为 0，尚未达到为 1，无法判断为 2。
 
         {source}
   follow:
@@ -204,7 +204,7 @@ commands:
   patterns list:
     least: 0
     most: 0
-    examples: ['patterns list']
+    examples: ['patterns']
     says: {en: 'list the known log patterns', zh: '列出已知的日志模式'}
   patterns show:
     operands: 'ID'
@@ -220,7 +220,7 @@ commands:
   rules list:
     least: 0
     most: 0
-    examples: ['rules list']
+    examples: ['rules']
     says: {en: 'list the rules and the other kinds of problem', zh: '列出所有规则和其他问题类型'}
   rules show:
     operands: 'ID'
@@ -258,7 +258,7 @@ options:
       says: {en: 'add all findings, operations and sync times to the report', zh: '在报告中附上全部发现、操作和同步耗时'}
     brief:
       commands: [analyze, follow]
-      says: {en: 'write the short answer; with --format json, for programs', zh: '输出简短的答案；与 --format json 同用时供程序读取'}
+      says: {en: 'write the answer instead of the report; with --format json, for programs', zh: '输出结论而不是报告；与 --format json 同用时供程序读取'}
     lang:
       takes: {language: [en, zh]}
       says:

@@ -521,12 +521,12 @@ RuleListingWords:
   refuses: {en: 'refuses', zh: '反例'}
   unknown: {en: 'there is no {kind.en} ''{id}''', zh: '没有名为 ''{id}'' 的{kind.zh}'}
   pattern: {en: 'pattern', zh: '模式'}
-  example: {en: "\n  example\n", zh: "\n  示例\n"}
-  otherTitles: {en: "\n  other titles\n", zh: "\n  其他说法\n"}
-  falsePositives: {en: "\n  known false positives\n", zh: "\n  已知误报\n"}
-  silentLogs: {en: "\n  logs in which a missing line counts: {names}\n", zh: "\n  根据其中缺少的记录作判断的日志：{names}\n"}
-  limits: {en: "\n  limits ({option})\n", zh: "\n  阈值（{option}）\n"}
-  limit: {en: "    {key}: {says.en} ({standard})\n      {says.zh}\n", zh: "    {key}：{says.zh}（{standard}）\n"}
+  example: {en: 'example', zh: '示例'}
+  otherTitles: {en: 'other titles', zh: '其他说法'}
+  falsePositives: {en: 'known false positives', zh: '已知误报'}
+  silentLogs: {en: 'logs in which a missing line counts: {names}', zh: '根据其中缺少的记录作判断的日志：{names}'}
+  limits: {en: 'limits ({option})', zh: '阈值（{option}）'}
+  limit: {en: '{key}: {says.en} ({standard})', zh: '{key}：{says.zh}（{standard}）'}
   severities: {en: '  ({names.en})', zh: '（{names.zh}）'}
 
 # The names in brackets that are no rules, for `rules show`. Each has three lines: summary, meaning, advice.

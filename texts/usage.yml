@@ -7,43 +7,37 @@ HelpWords:
   says: {en: 'reads Nacos logs and explains what happened to an instance, and why', zh: '读取 Nacos 集群的日志，说明某个实例发生了什么，以及为什么'}
   summary:
     en: |2-
-        nacoscope DIR                     analyse logs (one subdirectory per node)
-        nacoscope DIR orders              only one service, instance, IP or node
-        nacoscope DIR --all               every task and incident, without evidence
-        nacoscope DIR -o report.html      write a page to share (or .md .json .txt)
-        kubectl logs POD | nacoscope      read a pipe; .zip and .tar.gz work too
-        nacoscope ssh://HOST/PATH …       fetch the logs; also k8s:// and docker://
-        nacoscope status DIR              which node lists which instance now
-        nacoscope status nacos://HOST     ask the nodes; needs no logs
+        nacoscope analyze DIR             what happened, why, and what is left to do
         nacoscope sync DIR                which changes reached which node late
         nacoscope heartbeats DIR          heartbeats after an offline or removal
-        nacoscope trace 10.0.4.1 DIR      show its log lines from all nodes
+        nacoscope status DIR              which node lists which instance now
         nacoscope follow DIR              watch the logs and send alerts
-        nacoscope explain 'LOG LINE'      explain one line, and what to do
-        nacoscope diff old.json new.json  check whether the problem is over
+        nacoscope trace 10.0.4.1 DIR      show its log lines from all nodes
 
-        --since TIME, --until TIME        '2026-05-20 21:24', 21:24, 15m, yesterday
-        --brief, --lang en|zh             the short answer into a pipe; the language
-        --fail-on LEVEL                   the severity that makes the exit status 1
+      DIR has one subdirectory per node. It can also be an archive, ssh://HOST/PATH, k8s://NAMESPACE/POD or, without logs, nacos://HOST. 'analyze' is the default:
+
+        nacoscope DIR orders              only one service, instance, IP or node
+        nacoscope DIR --since 15m         only a period; also --until 21:24
+        nacoscope DIR --all               every task and incident, without evidence
+        nacoscope DIR -o report.md        write the report (or .html .json)
+        nacoscope DIR --brief --lang zh   the answer into a pipe; in Chinese
+        kubectl logs POD | nacoscope      read a pipe
     zh: |2-
-        nacoscope DIR                     分析日志（每个子目录是一个节点）
-        nacoscope DIR orders              只看某个服务、实例、IP 或节点
-        nacoscope DIR --all               全部待处理事项和故障，不含证据
-        nacoscope DIR -o report.html      生成可转发的网页（或 .md .json .txt）
-        kubectl logs POD | nacoscope      读取管道；也支持 .zip 和 .tar.gz
-        nacoscope ssh://HOST/PATH …       远程获取日志；也支持 k8s:// 和 docker://
-        nacoscope status DIR              各节点当前列出了哪些实例
-        nacoscope status nacos://HOST     直接询问各节点，无需日志
+        nacoscope analyze DIR             发生了什么、为什么、还有什么待处理
         nacoscope sync DIR                哪些变更延迟到达了哪个节点
         nacoscope heartbeats DIR          下线或注销之后的心跳
-        nacoscope trace 10.0.4.1 DIR      列出它在所有节点上的日志
+        nacoscope status DIR              各节点当前列出了哪些实例
         nacoscope follow DIR              持续跟踪日志并发送告警
-        nacoscope explain '一行日志'      解释这行日志，并给出建议
-        nacoscope diff old.json new.json  确认问题是否已恢复
+        nacoscope trace 10.0.4.1 DIR      列出它在所有节点上的日志
 
-        --since TIME, --until TIME        '2026-05-20 21:24'、21:24、15m、yesterday
-        --brief, --lang en|zh             管道中也输出简短回答；语言
-        --fail-on LEVEL                   达到该级别时退出状态为 1
+      DIR 的每个子目录是一个节点；也可以换成归档、ssh://HOST/PATH、k8s://NAMESPACE/POD，没有日志时用 nacos://HOST。'analyze' 可以省略：
+
+        nacoscope DIR orders              只看某个服务、实例、IP 或节点
+        nacoscope DIR --since 15m         只看一段时间；另有 --until 21:24
+        nacoscope DIR --all               全部待处理事项和故障，不含证据
+        nacoscope DIR -o report.md        生成报告（或 .html .json）
+        nacoscope DIR --brief --lang en   管道中也输出结论；使用英文
+        kubectl logs POD | nacoscope      读取管道
   moreThanShort:
     en: 'More: nacoscope --help, nacoscope help COMMAND, man nacoscope'
     zh: '更多：nacoscope --help、nacoscope help COMMAND、man nacoscope'
@@ -115,7 +109,6 @@ UsageWords:
   refusedValue: {en: 'option ''{option}'': ''{value}'' {reason.en}', zh: '选项 ''{option}''：''{value}'' {reason.zh}'}
   repeated: {en: 'option ''{option}'' was given twice; it takes one value', zh: '选项 ''{option}'' 给出了两次，但只能有一个值'}
   unknownCommand: {en: '''{word}'' is neither a command nor a file or directory', zh: '''{word}'' 既不是命令，也不是文件或目录'}
-  missingVerb: {en: '''{command}'' needs one of {verbs.en} after it', zh: '''{command}'' 之后要写明 {verbs.zh} 之一'}
   unknownVerb:
     en: '''{command} {verb}'' does not exist; the choices are {verbs.en}'
     zh: '没有 ''{command} {verb}''，只有 {verbs.zh}'

@@ -172,19 +172,17 @@ struct CommandLineParser {
     return (row(table.defaultCommand), false)
   }
 
-  /// Looks up a command, consuming the next operand if it has subcommands.
+  /// Looks up a command, consuming the next operand if it has subcommands; the first of those is the default.
   private mutating func selectRow(of name: String) throws(UsageError) -> CommandSpec {
     let rows = table.rows(of: name)
     if let only = rows.first, only.words.count == 1 { return only }
-    if given["help"] != nil, operands.isEmpty { return row(name) }
-    let verb = operands.first?.word
+    guard let verb = operands.first?.word else { return row(name) }
     if let found = rows.first(where: { $0.words.last == verb }) {
       operands.removeFirst()
       return found
     }
     let verbs = rows.compactMap(\.words.last)
     let list = UsageError.list(verbs)
-    guard let verb else { throw UsageError(UsageWords.missingVerb(command: name, verbs: list)) }
     throw UsageError(
       UsageWords.unknownVerb(command: name, verb: verb, verbs: list),
       nearest: SpellingSuggestion.name(to: verb, in: verbs))

@@ -11,7 +11,7 @@ package struct CommandTable: Sendable {
   package var summary = HelpWords.summary
   /// The commands that have an example in `summary`.
   package var commandsInSummary: Set = [
-    "analyze", "status", "sync", "heartbeats", "trace", "follow", "explain", "diff",
+    "analyze", "sync", "heartbeats", "status", "follow", "trace",
   ]
   /// The commands, in the order in which help lists them.
   package var commands: [CommandSpec]

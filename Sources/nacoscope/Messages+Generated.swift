@@ -370,12 +370,12 @@ enum RuleListingWords {
   static var `refuses`: Bilingual { Bilingual("refuses", "反例") }
   static func `unknown`(kind: Bilingual, id: some CustomStringConvertible) -> Bilingual { Bilingual("there is no \(kind.en) '\(id)'", "没有名为 '\(id)' 的\(kind.zh)") }
   static var `pattern`: Bilingual { Bilingual("pattern", "模式") }
-  static var `example`: Bilingual { Bilingual("\n  example\n", "\n  示例\n") }
-  static var `otherTitles`: Bilingual { Bilingual("\n  other titles\n", "\n  其他说法\n") }
-  static var `falsePositives`: Bilingual { Bilingual("\n  known false positives\n", "\n  已知误报\n") }
-  static func `silentLogs`(names: some CustomStringConvertible) -> Bilingual { Bilingual("\n  logs in which a missing line counts: \(names)\n", "\n  根据其中缺少的记录作判断的日志：\(names)\n") }
-  static func `limits`(option: some CustomStringConvertible) -> Bilingual { Bilingual("\n  limits (\(option))\n", "\n  阈值（\(option)）\n") }
-  static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { Bilingual("    \(key): \(says.en) (\(standard))\n      \(says.zh)\n", "    \(key)：\(says.zh)（\(standard)）\n") }
+  static var `example`: Bilingual { Bilingual("example", "示例") }
+  static var `otherTitles`: Bilingual { Bilingual("other titles", "其他说法") }
+  static var `falsePositives`: Bilingual { Bilingual("known false positives", "已知误报") }
+  static func `silentLogs`(names: some CustomStringConvertible) -> Bilingual { Bilingual("logs in which a missing line counts: \(names)", "根据其中缺少的记录作判断的日志：\(names)") }
+  static func `limits`(option: some CustomStringConvertible) -> Bilingual { Bilingual("limits (\(option))", "阈值（\(option)）") }
+  static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { Bilingual("\(key): \(says.en) (\(standard))", "\(key)：\(says.zh)（\(standard)）") }
   static func `severities`(names: Bilingual) -> Bilingual { Bilingual("  (\(names.en))", "（\(names.zh)）") }
 }
 

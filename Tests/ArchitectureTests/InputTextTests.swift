@@ -24,14 +24,14 @@ struct InputTextTests {
     let allowed = """
       /InputText. /Redactor. /AdviceFormatter. /FailedCallsWording. Documents/Messages/
       Diagnosis/Model/ Diagnosis/FromLogs/ Diagnosis/Lists/ Diagnosis/Answers/ Diagnosis/Sightings/ /NameFilter.
-      /HeartbeatsAfterOffline. Pipeline/ /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
+      /HeartbeatsAfterOffline. Pipeline/ /LiveSession. /FollowLoop. /PreviousRun. /FleetReader. /ReviewCommands.
       """
     #expect(try users(of: "unredacted", besides: allowed) == [])
   }
 
   @Test("Only stored answers, samples and text that is already redacted skip redaction")
   func verbatim() throws {
-    let allowed = "Alerts/ /Registry+JSON. /CatalogCommand. /ExplanationJSON."
+    let allowed = "Alerts/ /Registry+JSON. /RuleCatalogEntries. /ExplanationJSON."
     #expect(try users(of: "verbatim", besides: allowed) == [])
   }
 

@@ -1,6 +1,5 @@
 import Analysis
 import Arguments
-import Detectors
 import Primitives
 import Outputs
 
@@ -17,8 +16,7 @@ struct CatalogCommand {
   {
     let language = processEnvironment.language
     guard parsed.command.words.last == "show" else {
-      let lines = TextColumns.table(
-        entries.map { [$0.id, language.pick($0.group), language.pick($0.says)] })
+      let lines = list(in: language, width: processEnvironment.width)
       for line in lines where !processEnvironment.printOutput(line + "\n") { break }
       return .finished
     }
@@ -31,6 +29,18 @@ struct CatalogCommand {
     }
     processEnvironment.printOutput(matches.map { $0.text(language) }.joined(separator: "\n"))
     return .finished
+  }
+
+  /// One line for each entry, or where those would not fit, its summary wrapped below its id.
+  private func list(in language: Language, width: Int?) -> [String] {
+    let table = TextColumns.table(
+      entries.map { [$0.id, language.pick($0.group), language.pick($0.says)] })
+    guard let width, table.contains(where: { TextColumns.width($0) > width }) else { return table }
+    return entries.flatMap { entry in
+      let title = entry.id + language.pick(RuleListingWords.severities(names: entry.group))
+      return CatalogEntry.lines(title, after: "", width: width, hanging: 6)
+        + CatalogEntry.lines(language.pick(entry.says), after: "    ", width: width)
+    }
   }
 
   /// The entries with this id or alias, which may have been copied with its brackets.
@@ -96,9 +106,22 @@ enum PatternsCommand {
 }
 
 extension CatalogEntry {
+  /// Wraps a text that begins after `mark`; its other lines are indented as far, plus `hanging`.
+  static func lines(_ text: String, after mark: String, width: Int, hanging: Int = 0) -> [String] {
+    let indent = mark.count + hanging
+    var lines = TextColumns.wrapped(text, indent: indent, width: width)
+    lines[0] = mark + lines[0].dropFirst(indent)
+    return lines
+  }
+
+  /// A paragraph of `show`, which fits the usual terminal.
+  static func paragraph(_ text: String, after mark: String) -> String {
+    lines(text, after: mark, width: 80).map { $0 + "\n" }.joined()
+  }
+
   /// Creates the entry of a pattern for `patterns list` and `patterns show`.
   init(_ pattern: PatternDefinition) {
-    let logs = pattern.logs.map(\.name).joined(separator: ",")
+    let logs = pattern.logs.map(\.name).joined(separator: ", ")
     self.init(
       id: pattern.id, aliases: pattern.aliases, group: Bilingual(logs),
       says: pattern.says,
@@ -113,9 +136,7 @@ extension CatalogEntry {
       text += "  " + TextColumns.padded(language.pick(label), 9) + value + "\n"
     }
 
-    // English output includes the Chinese text, as `rules show` does.
-    if language == .en { text += "  \(pattern.says.en)\n" }
-    text += "  \(pattern.says.zh)\n\n"
+    text += paragraph(language.pick(pattern.says), after: "  ") + "\n"
     if pattern.declaredError != nil {
       text += "  \(language.pick(RuleListingWords.seeExplain))\n\n"
     }
@@ -148,85 +169,6 @@ extension CatalogEntry {
     for refusal in pattern.refuses {
       text += "\n"
       row(RuleListingWords.refuses, Redaction.apply(refusal.line))
-    }
-    return text
-  }
-}
-
-/// The rules as `rules list` and `rules show` print them, those about instances first.
-enum RuleCatalogEntries {
-  static let all: [CatalogEntry] = Rule.allCases
-    .sorted {
-      ($0.descriptor.topic.rawValue, $0.rawValue) < ($1.descriptor.topic.rawValue, $1.rawValue)
-    }
-    .map { rule in
-      CatalogEntry(
-        id: rule.rawValue, aliases: causes(rule), group: severities(rule),
-        says: rule.descriptor.texts.summary,
-        text: { text(rule, $0) })
-    }
-
-  /// The causes that reports name in place of the rule.
-  private static func causes(_ rule: Rule) -> [String] {
-    switch rule {
-    case .syncDelay, .syncMissing: [CandidateCause.Name.sync.rawValue]
-    case .failedCalls: FailedCalls.Cause.allCases.map(\.rawValue)
-    default: []
-    }
-  }
-
-  private static func severities(_ rule: Rule) -> Bilingual {
-    let names = rule.descriptor.severities.map(\.rawValue)
-    let words = names.compactMap(Severity.init).map { Redactor.verbatim.both($0.message).zh }
-    return Bilingual(names.joined(separator: ", "), words.joined(separator: "、"))
-  }
-
-  private static func text(_ rule: Rule, _ language: Language) -> String {
-    let descriptor = rule.descriptor
-    var text =
-      rule.rawValue + language.pick(RuleListingWords.severities(names: severities(rule))) + "\n\n"
-
-    /// Appends a message; English output includes the Chinese text so that it can be forwarded to anyone.
-    func appendMessage(_ message: some MessageArgument, _ mark: String = "    ") {
-      let says = Redactor.verbatim.both(message.message)
-      let indent = String(repeating: " ", count: mark.count)
-      text += mark + language.pick(says) + "\n"
-      if language == .en { text += indent + says.zh + "\n" }
-    }
-
-    let words = ProblemTexts(exampleOf: rule, descriptor.variants[0])
-    appendMessage(descriptor.texts.summary, "  ")
-    text += language.pick(RuleListingWords.example)
-    appendMessage(words.title)
-    text += "\n"
-    appendMessage(words.text)
-    for advice in words.advice {
-      text += "\n"
-      appendMessage(advice, "  → ")
-    }
-    let titles = descriptor.variants.map { ProblemTexts(exampleOf: rule, $0).title }
-    let others = titles.indices.dropFirst().filter { !titles[..<$0].contains(titles[$0]) }
-    if !others.isEmpty {
-      text += language.pick(RuleListingWords.otherTitles)
-      for index in others { appendMessage(titles[index]) }
-    }
-    text += language.pick(RuleListingWords.falsePositives)
-    for wrong in descriptor.texts.falsePositives { appendMessage(wrong) }
-    if !descriptor.logs.isEmpty {
-      let names = descriptor.logs.map(\.name).sorted().joined(separator: ", ")
-      text += language.pick(RuleListingWords.silentLogs(names: names))
-    }
-    if !descriptor.limits.isEmpty {
-      let option = "--limit \(rule.rawValue).KEY=VALUE"
-      text += language.pick(RuleListingWords.limits(option: option))
-      for limit in descriptor.limits {
-        let says = descriptor.words(of: limit)
-        text += language.pick(
-          RuleListingWords.limit(key: limit.key, says: says, standard: limit.defaultValue))
-      }
-    }
-    if !descriptor.texts.references.isEmpty {
-      text += "\n  \(descriptor.texts.references.joined(separator: "\n  "))\n"
     }
     return text
   }

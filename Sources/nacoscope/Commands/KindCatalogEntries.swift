@@ -31,8 +31,7 @@ enum KindCatalogEntries {
       let paragraphs = zip(["  ", "  ", "  → "], language.pick(words).split(separator: "\n"))
       var text = id + language.pick(RuleListingWords.severities(names: group)) + "\n"
       for (mark, paragraph) in paragraphs {
-        let lines = TextColumns.wrapped(String(paragraph), indent: mark.count, width: 80)
-        text += "\n\(mark)\(lines.joined(separator: "\n").dropFirst(mark.count))\n"
+        text += "\n" + CatalogEntry.paragraph(String(paragraph), after: mark)
       }
       return text
     }

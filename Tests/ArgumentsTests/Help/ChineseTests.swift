@@ -1,4 +1,5 @@
 import Arguments
+import Foundation
 import Input
 import Primitives
 import Outputs
@@ -54,9 +55,10 @@ struct ChineseTests {
 
   @Test("rule descriptions are fully translated, except for names") func cards() {
     for rule in PipelineEngine().rules {
-      let lines = rule.text(.zh).split(separator: "\n").map { $0.drop { $0 == " " } }
-      let others = lines.filter { !Self.isChinese($0) && !$0.hasPrefix("https://") }
-      #expect(lines.count > 4 && others.isEmpty, "\(rule.id): \(others)")
+      let paragraphs = rule.text(.zh).components(separatedBy: "\n\n").dropFirst()
+      let others = paragraphs.filter { !Self.isChinese($0) && !$0.hasPrefix("  https://") }
+      #expect(paragraphs.count > 3 && others.isEmpty, "\(rule.id): \(others)")
+      #expect(!Self.isChinese(rule.text(.en)), "\(rule.id)")
       #expect(rule.text(.en).contains("known false positives"))
     }
   }
@@ -80,7 +82,6 @@ struct ChineseTests {
       ("logs --zone jst", "选项 '--zone'：'jst' 是 Asia/Tokyo（+09:00）的简称：请写全名"),
       ("logs --lang zh --lang zh", "选项 '--lang' 给出了两次，但只能有一个值"),
       ("folow logs", "'folow' 既不是命令，也不是文件或目录；是否想写 'follow'？"),
-      ("patterns", "'patterns' 之后要写明 'list'、'show'、'check' 之一"),
       ("patterns chekc", "没有 'patterns chekc'，只有 'list'、'show'、'check'；是否想写 'check'？"),
       ("trace 10.0.0.1", "缺少参数；用法：nacoscope trace WHAT SOURCE…"),
       ("rules list all", "'rules list' 不接受参数 'all'"),

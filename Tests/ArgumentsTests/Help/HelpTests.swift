@@ -12,9 +12,9 @@ struct HelpTests {
 
         Usage:
           nacoscope [analyze] [OPTION…] SOURCE…
-          nacoscope status [OPTION…] SOURCE… [WHAT]
           nacoscope sync [OPTION…] SOURCE… [WHAT]
           nacoscope heartbeats [OPTION…] SOURCE… [WHAT]
+          nacoscope status [OPTION…] SOURCE… [WHAT]
           nacoscope follow [OPTION…] SOURCE…
           nacoscope trace [OPTION…] WHAT SOURCE…
           nacoscope events [OPTION…] SOURCE…
@@ -33,10 +33,10 @@ struct HelpTests {
 
         Commands:
           analyze                     read the logs and report what happened (the default command)
-          status                      show which nodes and consumers list which instances now
           sync                        show which changes reached which node late, worst first
           heartbeats                  show the heartbeats that followed an offline or removal, and their
                                       effect
+          status                      show which nodes and consumers list which instances now
           follow                      watch the logs and report new findings
           trace                       show the log lines of all nodes about one instance, service, client or
                                       minute
@@ -62,7 +62,8 @@ struct HelpTests {
               --format FORMAT         the format of stdout, and of files without a known extension; 'help
                                       COMMAND' lists the formats
               --appendix              add all findings, operations and sync times to the report
-              --brief                 write the short answer; with --format json, for programs
+              --brief                 write the answer instead of the report; with --format json, for
+                                      programs
               --lang en|zh            the language of reports, help and messages (default: from LC_ALL,
                                       LC_MESSAGES or LANG)
               --fail-on info|notice|warning|critical|never
@@ -221,7 +222,8 @@ struct HelpTests {
               --format json|md|markdown|txt|brief|jsonl
                                       the format of stdout, and of files without a known extension
               --appendix              add all findings, operations and sync times to the report
-              --brief                 write the short answer; with --format json, for programs
+              --brief                 write the answer instead of the report; with --format json, for
+                                      programs
               --lang en|zh            the language of reports, help and messages (default: from LC_ALL,
                                       LC_MESSAGES or LANG)
               --fail-on info|notice|warning|critical|never
@@ -309,7 +311,7 @@ struct HelpTests {
           rules show                  explain a rule and its limits, or any name in [brackets]
 
         Examples:
-          nacoscope rules list
+          nacoscope rules
           nacoscope rules show sync-delay
           nacoscope rules show port-closed
 
@@ -349,13 +351,15 @@ struct HelpTests {
   }
 
   @Test(
-    "--help fits 50 lines, begins with examples and leads to the rest", arguments: Language.allCases
+    "--help fits 50 lines, begins with daily work and leads to the rest",
+    arguments: Language.allCases
   )
   func overview(_ language: Language) {
     let table = CommandTable.sample
     let text = table.overview(in: language, width: 80)
     #expect(text.count { $0 == "\n" } <= 50, "\(text)")
-    #expect(text.split(separator: "\n")[1].hasPrefix("  nacoscope DIR "))
+    let leading = text.split(separator: "\n")[1...6].map { $0.split(separator: " ")[1] }
+    #expect(leading == ["analyze", "sync", "heartbeats", "status", "follow", "trace"])
     for name in table.commands.map(\.name) + ["help COMMAND", "help all", "man nacoscope"] {
       #expect(text.contains(name), "\(name)")
     }

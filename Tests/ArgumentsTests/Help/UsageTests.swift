@@ -27,7 +27,7 @@ struct UsageTests {
     ("logs --state d", "option '--state' works only with 'follow'"),
     (
       "rules list -o f",
-      "option '-o' works only with 'analyze', 'status', 'sync', 'heartbeats', 'follow', 'trace', 'events', 'collect', 'verify', 'diff' and 'fleet'"
+      "option '-o' works only with 'analyze', 'sync', 'heartbeats', 'status', 'follow', 'trace', 'events', 'collect', 'verify', 'diff' and 'fleet'"
     ),
     (
       "trace x logs --fail-on never",
@@ -56,7 +56,6 @@ struct UsageTests {
     ("logs --lang en --lang zh", "option '--lang' was given twice; it takes one value"),
     ("folow logs", "'folow' is neither a command nor a file or directory; did you mean 'follow'?"),
     ("access.log", "'access.log' is neither a command nor a file or directory"),
-    ("patterns", "'patterns' needs one of 'list', 'show' and 'check' after it"),
     (
       "patterns chekc",
       "'patterns chekc' does not exist; the choices are 'list', 'show' and 'check'; did you mean 'check'?"

@@ -30,6 +30,8 @@ struct ParsingTests {
         words: ["trace", "10.0.1.21", "logs"], command: "trace", operands: ["10.0.1.21", "logs"]),
       ParsingCase(words: ["trace.d"], command: "analyze", operands: ["trace.d"]),
       ParsingCase(words: ["patterns", "check"], command: "patterns check"),
+      ParsingCase(words: ["patterns"], command: "patterns list"),
+      ParsingCase(words: ["rules"], command: "rules list"),
       ParsingCase(
         words: ["patterns", "show", "raft.leader"], command: "patterns show",
         operands: ["raft.leader"]),

@@ -150,6 +150,25 @@ struct CommandTests {
     #expect(version.out == "nacoscope \(Nacoscope.version) (PCRE2 10.42)\n")
   }
 
+  @Test("lists that are too wide are wrapped between words", arguments: ["rules", "patterns"])
+  func narrowLists(_ command: String) {
+    for language in ["en", "zh"] {
+      let (narrow, wide) = (FakeProcess(), FakeProcess())
+      let words = [command, "--lang", language]
+      let columns = ["COLUMNS": "80"]
+      _ = Nacoscope.run(narrow.processEnvironment(words, environment: columns), PipelineEngine())
+      _ = Nacoscope.run(wide.processEnvironment(words), PipelineEngine())
+      let lines = narrow.out.split(separator: "\n").map(String.init)
+      #expect(lines.filter { TextColumns.width($0) > 80 } == [])
+      let ids = [narrow, wide].map { process in
+        process.out.split(separator: "\n").filter { $0.first != " " }.map {
+          $0.prefix { !" （".contains($0) }
+        }
+      }
+      #expect(ids[0].count > 100 && ids[0] == ids[1])
+    }
+  }
+
   @Test("rules and patterns are listed in columns and shown whole") func listings() {
     #expect(run(["rules", "list"]) == .finished)
     #expect(
