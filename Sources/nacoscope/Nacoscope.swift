@@ -9,7 +9,7 @@ import Outputs
 @main
 enum Nacoscope {
   /// The version shown by `--version` and in reports.
-  static let version = "0.6.0"
+  static let version = "0.7.0"
 
   static func main() { exitProcess(run(ProcessEnvironment.process(), PipelineEngine())) }
 
