@@ -565,8 +565,8 @@ WordingRegistry:
     en: 'The answers cannot show that raft works: a follower whose raft port is blocked looks healthy. Its logs show it.'
     zh: '应答无法证明 Raft 正常：Raft 端口不通的 Follower 看起来也是健康的。它的日志才能说明。'
   deadCopy:
-    en: 'The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.'
-    zh: '各成员之间可以互相访问。若有节点刚停过机，请等待：其原有客户端的副本会在三分钟内自动消失。'
+    en: 'If a node was just down, wait: within three minutes the copies of its old clients go by themselves, and missing copies are sent again. The members reach each other.'
+    zh: '若有节点刚停过机，请等待：三分钟内，其原有客户端的副本会自动消失，缺少的副本也会重新同步。各成员之间可以互相访问。'
 
 # The verdict of `status`, and why it may be in doubt.
 WordingStatusVerdict:

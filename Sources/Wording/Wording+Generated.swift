@@ -480,7 +480,7 @@ package struct WordingRegistry: MessageArgument, Hashable {
   package static var `unreadable`: Self { Self(message: Message(generated: Bilingual("is not a complete file of stored answers", "不是完整的节点应答文件"))) }
   package static var `outdated`: Self { Self(message: Message(generated: Bilingual("has answers that are older than the logs, so they were not used", "其中的节点应答早于日志，未被使用"))) }
   package static var `raftUnproved`: Self { Self(message: Message(generated: Bilingual("The answers cannot show that raft works: a follower whose raft port is blocked looks healthy. Its logs show it.", "应答无法证明 Raft 正常：Raft 端口不通的 Follower 看起来也是健康的。它的日志才能说明。"))) }
-  package static var `deadCopy`: Self { Self(message: Message(generated: Bilingual("The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.", "各成员之间可以互相访问。若有节点刚停过机，请等待：其原有客户端的副本会在三分钟内自动消失。"))) }
+  package static var `deadCopy`: Self { Self(message: Message(generated: Bilingual("If a node was just down, wait: within three minutes the copies of its old clients go by themselves, and missing copies are sent again. The members reach each other.", "若有节点刚停过机，请等待：三分钟内，其原有客户端的副本会自动消失，缺少的副本也会重新同步。各成员之间可以互相访问。"))) }
 }
 
 package struct WordingStatusVerdict: MessageArgument, Hashable {

@@ -25,9 +25,9 @@ extension Facts {
   /// Adds the differences as findings and wrong listings, and attributes them to the problems that the logs show.
   mutating func add(_ differences: AnswerFindings) {
     var open = differences.open
-    for index in open.indices
-    where differences.followsRestart && open[index].matches(.listsDiffer, .main) {
-      guard case .rule(var details) = open[index].origin else { continue }
+    for index in open.indices where differences.followsRestart {
+      let isAboutCopies = [.main, .missing].contains { open[index].matches(.listsDiffer, $0) }
+      guard isAboutCopies, case .rule(var details) = open[index].origin else { continue }
       details.extraCopy = .expires
       open[index].origin = .rule(details)
     }
