@@ -2,8 +2,8 @@
 
 from . import (
     agreement, api, episodes, failed_calls, field, first_screen, generated, guesses, habits, harm,
-    kept, kubernetes, messages, outages, outside, pager, parts, present_state, questions, releases,
-    replay, report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
+    kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state, questions,
+    releases, replay, report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
@@ -30,6 +30,7 @@ SCORERS: dict[str, Scorer] = {
     "outages": outages.score,
     "without": without.score,
     "parts": parts.score,
+    "laws": laws.score,
     "habits": habits.score,
     "releases": releases.score,
     "release-answers": answers.score,

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
+from random import Random
 from typing import Any, TypeVar
 
 from . import archives
@@ -29,17 +30,26 @@ class Context:
         """The directory of `SET/VERSION/NAME`, unpacked on demand. Scorers must not change it."""
         return archives.unpack(self.root, name)
 
-    def captures(self, name: str) -> list[Path]:
-        """The directories of all captures of a set, sorted. An empty set is an error."""
-        return [self.capture(capture) for capture in archives.names(self.root, name)]
-
     def selected(self, options: Options) -> list[Path]:
-        """The sets and single captures that a suite lists under `captures`."""
-        paths: list[Path] = []
-        for name in options["captures"]:
-            paths += [self.capture(name)] if "/" in name else self.captures(name)
-        texts = options.get("only", [""])
-        return [one for one in paths if any(text in "/".join(one.parts[-3:]) for text in texts)]
+        """The sets and single captures that a suite lists under `captures`, but not under `except`.
+
+        With `share` and `seed`, each is taken by that chance, whatever other captures there are.
+        """
+        listed = self._names(options["captures"])
+        excepted = self._names(options.get("except", []))
+        if unknown := [name for name in excepted if name not in listed]:
+            raise archives.CaptureError(f"{unknown[0]} is under `except`, but not under `captures`")
+        return [
+            self.capture(name)
+            for name in listed
+            if name not in excepted
+            and any(text in name for text in options.get("only", [""]))
+            and Random(f"{options.get('seed')} {name}").random() < options.get("share", 1)
+        ]
+
+    def _names(self, entries: Sequence[str]) -> list[str]:
+        groups = ([one] if "/" in one else archives.names(self.root, one) for one in entries)
+        return [name for group in groups for name in group]
 
     def map(self, function: Callable[[Item], Value], items: Sequence[Item]) -> list[Value]:
         """Like `map`, in up to `jobs` processes. The function and its values must be picklable."""

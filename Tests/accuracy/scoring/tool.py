@@ -21,13 +21,17 @@ class ToolError(Exception):
 
 
 def run(
-    context: Context, *arguments: str | Path, statuses: tuple[int, ...]
+    context: Context, *arguments: str | Path, statuses: tuple[int, ...], stdin: bytes | None = None
 ) -> subprocess.CompletedProcess[bytes]:
     """Runs the program, which must exit with one of `statuses`."""
     command = [str(word) for word in (context.tool, *arguments)]
     try:
         done = subprocess.run(
-            command, capture_output=True, stdin=subprocess.DEVNULL, timeout=TIMEOUT_SECONDS
+            command,
+            capture_output=True,
+            input=stdin,
+            stdin=subprocess.DEVNULL if stdin is None else None,
+            timeout=TIMEOUT_SECONDS,
         )
     except subprocess.TimeoutExpired:
         raise ToolError(f"{shlex.join(command)}: no answer in {TIMEOUT_SECONDS} s") from None
@@ -38,7 +42,18 @@ def run(
 
 def report(context: Context, *arguments: str | Path, statuses: tuple[int, ...]) -> Json:
     """The JSON answer to a command."""
-    done = run(context, *arguments, "--format", "json", statuses=statuses)
+    return _parse(run(context, *arguments, "--format", "json", statuses=statuses))
+
+
+def report_unless_refused(
+    context: Context, *arguments: str | Path, stdin: bytes | None = None
+) -> Json | None:
+    """Like `report`, but None if the program exits with 2 and prints no answer."""
+    done = run(context, *arguments, "--format", "json", statuses=(0, 1, 2), stdin=stdin)
+    return None if done.returncode == 2 and not done.stdout else _parse(done)
+
+
+def _parse(done: subprocess.CompletedProcess[bytes]) -> Json:
     try:
         answer: Json = json.loads(done.stdout)
     except ValueError:
