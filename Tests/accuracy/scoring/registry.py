@@ -1,9 +1,10 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    agreement, api, episodes, failed_calls, field, first_screen, generated, guesses, habits, harm,
-    kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state, questions,
-    releases, replay, report, same_answer, short_answer, stepped_replay, traps, unhealthy, without,
+    agreement, all_clear, api, episodes, failed_calls, field, first_screen, generated, guesses,
+    habits, harm, kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state,
+    questions, releases, replay, report, same_answer, short_answer, stepped_replay, traps,
+    unhealthy, unread, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
@@ -31,6 +32,8 @@ SCORERS: dict[str, Scorer] = {
     "without": without.score,
     "parts": parts.score,
     "laws": laws.score,
+    "all-clear": all_clear.score,
+    "unread": unread.score,
     "habits": habits.score,
     "releases": releases.score,
     "release-answers": answers.score,
