@@ -75,9 +75,6 @@ InputErrorWords:
   newestFirst:
     en: 'its newest record stands first, and it is longer than {megabytes} MB; export it with the oldest first'
     zh: '最新的记录在最前，且文件超过 {megabytes} MB；请按时间升序重新导出'
-  selection:
-    en: 'it holds only the lines that grep found, so a problem or its recovery may be missing; use the complete log files'
-    zh: '其中只有 grep 找到的行，可能缺少故障或其恢复的记录；请提供日志文件本身'
   notFetched: {en: 'fetching failed: {reason}', zh: '获取失败：{reason}'}
   nothingNew: {en: 'no log was written there lately; an earlier --since fetches older ones', zh: '该处近期没有写入日志；用更早的 --since 可获取更早的日志'}
   encrypted: {en: 'it is locked with a password; unpack it and name the directory', zh: '已用密码加密；请先解包，再指定其目录'}

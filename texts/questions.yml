@@ -34,15 +34,9 @@ SyncDelays.Delay.Change:
 
 # What both commands say about their input and their rows.
 WordingQuestion:
-  noAccessLog:
-    en: 'There is no access log of {nodes}, so requests and heartbeats that arrived there cannot be seen. Add `access_log.*.log`; Nacos writes it with `server.tomcat.accesslog.enabled=true`.'
-    zh: '没有 {nodes} 的访问日志，看不到发往该处的请求和心跳。请加上 `access_log.*.log`；设置 `server.tomcat.accesslog.enabled=true` 后 Nacos 才会写该日志。'
   noServerLog:
     en: 'The input has no log of a Nacos server. Give the log directory of each node.'
     zh: '输入中没有 Nacos 服务端日志。请给出各节点的日志目录。'
-  onlyAccessLogs:
-    en: 'Access logs show requests, but not what the nodes made of them. Add the `naming-*.log` files.'
-    zh: '访问日志只记录请求，不记录节点的处理结果。请加上 `naming-*.log`。'
   truncated:
     en: 'The logs have more changes than one run keeps. Select a shorter time with `--since` and `--until`.'
     zh: '日志中的变更超出了单次运行保留的数量。请用 `--since` 和 `--until` 缩小时间范围。'
@@ -133,8 +127,8 @@ WordingBeats:
     en: 'A gRPC client sends no heartbeats. Its connection stays open, which is normal:'
     zh: 'gRPC 客户端不发送心跳，其连接会继续保持，这是正常现象：'
   unidentified:
-    en: 'The logs do not name the instance of {count} {count|request|requests}, so heartbeats after {count|it|them} cannot be counted.'
-    zh: '有 {count} 个请求在日志中没有指明实例，无法统计其后的心跳。'
+    en: 'The console does not log which instance was clicked, so heartbeats after {count} {count|request|requests} cannot be counted.'
+    zh: '控制台不记录点击的是哪个实例，因此无法统计 {count} 个请求之后的心跳。'
   backAfter: {en: 'came back after {time}', zh: '{time}后重新出现'}
   stillArriving: {en: 'they still arrive', zh: '心跳仍在继续'}
   stayedOffline: {en: 'stayed offline (normal)', zh: '保持下线（正常）'}

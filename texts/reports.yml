@@ -269,6 +269,8 @@ WordingVerdict:
   hidesTasks: {en: 'No task in this selection, but the filter hides {count} open {count|task|tasks}.', zh: '所选范围内没有待办事项，但筛选条件隐藏了 {count} 项。'}
   hiddenTasks: {en: 'That hides {count} open {count|task|tasks}.', zh: '因此隐藏了 {count} 项待办事项。'}
   listsUnseen: {en: 'These logs show no fault, but they cannot show wrong lists.', zh: '这些日志中没有故障，但它们无法显示列表是否有误。'}
+  searchResults: {en: 'Search results cannot show that all is well.', zh: '搜索结果不足以说明一切正常。'}
+  endUnseen: {en: 'No task found, but the logs do not show whether it is over.', zh: '未发现待处理事项，但日志看不出故障是否已结束。'}
   requestsUnseen: {en: 'Requests could not be seen.', zh: '日志中看不到请求记录。'}
 
 # The title and summary of an incident. Most entries are clauses, which get their full stop later.
@@ -844,9 +846,6 @@ WordingScope:
   skippedErrors:
     en: 'Skipped {count} ERROR {count|line|lines} in {files}; pass {count|it|them} to `nacoscope explain`.'
     zh: '已跳过 {files} 中的 {count} 行 ERROR 日志，可交给 `nacoscope explain` 解读。'
-  noAccessLog:
-    en: 'No access log was read, so a lost offline request may not show. Look in logs and bin/logs.'
-    zh: '未读取到访问日志，可能看不出未生效的下线请求。请在 logs 和 bin/logs 下查找。'
   onlyRequests:
     en: 'No problem was found, but only access logs were read. They do not say what failed inside a node: add nacos.log and the naming and config logs.'
     zh: '未发现问题，但只读取了访问日志，看不出节点内部的故障：请一并提供 nacos.log 以及 naming、config 日志。'
@@ -855,16 +854,53 @@ WordingScope:
   notUnderstood:
     en: 'The result is not certain: {unknown} of {records} records were not understood. The full report lists them under “Lines no pattern knows”.'
     zh: '无法判断是否有异常：{records} 条记录中有 {unknown} 条未能识别，见完整报告中的“未识别的日志”。'
-  unreadMembers:
-    en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.'
-    zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。'
   onlyCollections:
     en: 'The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.'
     zh: 'GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。'
-  noNamingLogs: {en: 'No naming log was read. Add naming-server.log and naming-push.log.', zh: '未读取到 naming 日志。请加上 naming-server.log 和 naming-push.log。'}
-  noNamingLogsOf:
-    en: 'No naming log of {nodes} was read. Add naming-server.log and naming-push.log.'
-    zh: '未读取到 {nodes} 的 naming 日志。请加上 naming-server.log 和 naming-push.log。'
+
+# What was not read, and so rules out an all-clear.
+WordingGap:
+  members:
+    en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show: {names}.'
+    zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障：{names}。'
+  someMembers:
+    en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show: {count} of {names}.'
+    zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障：{names} 中的 {count} 个。'
+  noAccessLog:
+    en: 'No access log was read, so requests and heartbeats may not show. Look in logs and bin/logs, or set `server.tomcat.accesslog.enabled=true`.'
+    zh: '未读取到访问日志，可能看不到请求和心跳。请在 logs 和 bin/logs 下查找，或设置 `server.tomcat.accesslog.enabled=true`。'
+  noAccessLogOf:
+    en: 'No access log of {nodes} was read, so requests and heartbeats that arrived there may not show. Look in logs and bin/logs.'
+    zh: '未读取到 {nodes} 的访问日志，可能看不到发往该处的请求和心跳。请在 logs 和 bin/logs 下查找。'
+  noNamingLogs: {en: 'No naming log was read. Add {files}.', zh: '未读取到 naming 日志。请加上 {files}。'}
+  noLogOf: {en: 'Not every naming log of {nodes} was read. Add {files}.', zh: '{nodes} 的 naming 日志不全。请加上 {files}。'}
+  allLogs: {en: 'the logs of {nodes}', zh: '{nodes} 的日志'}
+  oneLog: {en: 'the {file} of {nodes}', zh: '{nodes} 的 {file} '}
+  absent: {en: 'No line of {logs} covers {period}.', zh: '{logs}没有覆盖 {period}。'}
+  dropped: {en: 'Lines are missing from {logs} at {period}.', zh: '{logs}在 {period} 丢失了部分行。'}
+  muted: {en: 'The level of {logs} was raised during {period}.', zh: '{logs}在 {period} 被调高了日志级别。'}
+  disconnected: {en: 'No logs of {nodes} have arrived since {time}.', zh: '自 {time} 起没有收到 {nodes} 的日志。'}
+  missingFile:
+    en: 'The rotated file {file} of {nodes} is missing, so {period} was not read.'
+    zh: '缺少 {nodes} 的滚动文件 {file}，未能读取 {period}。'
+  more: {en: 'The logs have {count} more {count|gap|gaps}.', zh: '日志另有 {count} 处缺口。'}
+  search: {en: 'These lines look like filtered search results, so what they lack shows nothing. {export}', zh: '这些行看起来是筛选过的搜索结果，缺少的内容不能说明问题。{export}'}
+  searchFor:
+    en: 'Every line contains {term}, so these look like filtered search results, and what they lack shows nothing. {export}'
+    zh: '每一行都包含 {term}，看起来是筛选过的搜索结果，缺少的内容不能说明问题。{export}'
+  export: {en: 'Export {period} from every node without a filter.', zh: '请不加筛选地导出每个节点 {period} 的日志。'}
+  exportAll: {en: 'Give the whole log files of every node.', zh: '请提供每个节点完整的日志文件。'}
+  endNeedsLog:
+    en: 'The logs do not show whether changes reach {nodes} again: add {files}.'
+    zh: '日志看不出变更是否又能到达 {nodes}：请加上 {files}。'
+  endNeedsChange:
+    en: 'The logs do not show whether changes reach {nodes} again: add later logs, with another change of that kind.'
+    zh: '日志看不出变更是否又能到达 {nodes}：请加上更晚的日志，其中应有同类的变更。'
+  listedWrongly: {en: 'But {what} had a wrong listing; see {command}.', zh: '但 {what} 出现过列表错误；见 {command}。'}
+  trouble: {en: 'Something else went wrong; see {command}.', zh: '另有其他问题；见 {command}。'}
+  troubleElsewhere:
+    en: 'The cluster had trouble whose effect here the logs do not show; see {command}.'
+    zh: '集群出现过问题，日志看不出它在这里的影响；见 {command}。'
 
 # Where the bytes of the input went.
 WordingCoverage:

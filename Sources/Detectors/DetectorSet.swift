@@ -7,7 +7,7 @@ package import Primitives
 package struct DetectorSet {
   package private(set) var operations: OperationRules
   /// The log gap detector, which also feeds the report's table of logs.
-  package private(set) var gaps: LogGapRules
+  private var gaps: LogGapRules
   /// The node detector, stored as its concrete type for speed because it sees every event.
   package private(set) var nodes: NodeRules
   private let others: [any AnyDetectorBox]

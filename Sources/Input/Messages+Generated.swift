@@ -36,7 +36,6 @@ enum InputErrorWords {
   static func `listTooLarge`(megabytes: some CustomStringConvertible) -> Bilingual { Bilingual("a saved instance list may have up to \(megabytes) MiB; ask for one service at a time", "保存的实例列表不能超过 \(megabytes) MiB；请每次只查询一个服务") }
   static var `listNotFollowed`: Bilingual { Bilingual("saved instance lists cannot be followed; use 'nacoscope status' without --watch and --timeout, or ask the nodes with nacos://HOST:8848", "无法跟踪保存的实例列表；请使用不带 --watch 和 --timeout 的 nacoscope status，或用 nacos://HOST:8848 直接查询各节点") }
   static func `newestFirst`(megabytes: some CustomStringConvertible) -> Bilingual { Bilingual("its newest record stands first, and it is longer than \(megabytes) MB; export it with the oldest first", "最新的记录在最前，且文件超过 \(megabytes) MB；请按时间升序重新导出") }
-  static var `selection`: Bilingual { Bilingual("it holds only the lines that grep found, so a problem or its recovery may be missing; use the complete log files", "其中只有 grep 找到的行，可能缺少故障或其恢复的记录；请提供日志文件本身") }
   static func `notFetched`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("fetching failed: \(reason)", "获取失败：\(reason)") }
   static var `nothingNew`: Bilingual { Bilingual("no log was written there lately; an earlier --since fetches older ones", "该处近期没有写入日志；用更早的 --since 可获取更早的日志") }
   static var `encrypted`: Bilingual { Bilingual("it is locked with a password; unpack it and name the directory", "已用密码加密；请先解包，再指定其目录") }

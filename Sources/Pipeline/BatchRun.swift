@@ -19,6 +19,7 @@ package struct BatchRun {
   private let firstPass: FirstPassResult?
   /// By node name; a later pass need not search the logs for them again.
   private let initialMembers: [String: [String]]
+  private let search: Facts.Search?
   /// Size of all files that are read; 0 with standard input.
   private var onDisk: Int64 = 0
   var analyzer: Analyzer
@@ -95,7 +96,9 @@ package struct BatchRun {
     for i in logs.indices {
       for step in logs[i].first?.steps ?? [] { setup.nodes[i].adjustZoneChanges(step.setting) }
     }
+    search = SearchCheck.search(in: logs.flatMap(\.self))
     analyzer = Analyzer(setup, limits: plan.limits, patterns: patterns.patterns)
+    analyzer.clusterState.hasRoutineLines = search?.hasRoutineLines != false
     if let subject {
       analyzer.trace([
         TraceEventCollector(subject, plan.window), TraceEventCollector(subject.asPart, plan.window),
@@ -118,7 +121,7 @@ package struct BatchRun {
         let id = SourceID(UInt16(sources.count))
         let nodeID = NodeID(UInt16(index + 1))
         analyzer.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
-        analyzer.clusterState.logBreaks.expectGaps(before: stream.filesAfterGaps, in: id)
+        analyzer.clusterState.logBreaks.expect(stream.missingFiles, in: id)
         let run = SourceProcessor(
           id: id, node: nodeID, kind: kind, plan: self.patterns, readSize: plan.readSize,
           redacts: plan.redacts, findsDamage: plan.status?.scrutiny == .everything,
@@ -402,7 +405,7 @@ package struct BatchRun {
           $0.run, files: $0.stream.files, role: analyzer.clusterState.role(of: $0.run.node))
       },
       errors: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
-      analyzer: analyzer, countsSkipped: true, savedLists: transcripts.map(\.path))
+      analyzer: analyzer, countsSkipped: true, savedLists: transcripts.map(\.path), search: search)
     var report = facts.report(texts())
     for (file, history) in stored where history == nil {
       report.inputProblems.append(.init(InputText(file.text), .unreadablePods))

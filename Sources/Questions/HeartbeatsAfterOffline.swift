@@ -47,7 +47,8 @@ package struct HeartbeatsAfterOffline {
   ///
   /// Empty unless the facts were built for this question.
   package let connections: [Connection]
-  package let coverage: QuestionCoverage
+  package let verdict: Diagnosis.Verdict
+  private let hasAccessLog: Bool
   /// The offlines and removals, with or without heartbeats.
   package let examinedCount: Int
   /// The requests that may be an offline or removal, and whose instance the logs do not name.
@@ -61,9 +62,9 @@ package struct HeartbeatsAfterOffline {
   }
 
   package var outcome: QuestionOutcome {
-    guard coverage.hasAccessLog else { return .unknown }
+    guard hasAccessLog else { return .unknown }
     guard effectCount == 0 else { return .found }
-    return coverage.isComplete && unidentifiedCount == 0 ? .clear : .incomplete
+    return verdict.isFullyRead ? .clear : .incomplete
   }
 
   package init(_ diagnosis: Diagnosis) {
@@ -76,7 +77,10 @@ package struct HeartbeatsAfterOffline {
       Connection($0, times, logsEnd: logsEnd)
     }
     .sorted(on: \.openMs, by: >)
-    coverage = QuestionCoverage(facts)
+    verdict = diagnosis.verdict(on: .changes)
+    hasAccessLog = facts.nodes.flatMap(\.logs).contains {
+      $0.log == LogKind.access.name && $0.bytes > 0
+    }
     examinedCount = facts.operations.count { $0.isAsked && $0.kind != .online }
     unidentifiedCount = facts.operations.count { operation in
       let mayHide = operation.kind == .offline || operation.kind == .write

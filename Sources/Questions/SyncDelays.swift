@@ -69,12 +69,13 @@ package final class SyncDelays {
   /// The changes that a node never showed, and those that it showed late; the longest first.
   package let never: [Delay]
   package let late: [Delay]
-  package let coverage: QuestionCoverage
+  package let verdict: Diagnosis.Verdict
   /// The requests of which the logs of some node do not show when it applied them.
   package let unmeasuredCount: Int
 
   private let all: [Delay]
   private let nodeNames: [InputText]
+  private let servers: [InputText]
   private let receiver: InputText?
   /// The shortest first.
   private lazy var arrived = all.filter(\.hasArrived).sorted(on: \.milliseconds, by: <)
@@ -93,7 +94,7 @@ package final class SyncDelays {
 
   /// The servers that should have got a change, and on which none could be measured.
   package var unmeasuredNodes: [InputText] {
-    coverage.servers.filter { node in
+    servers.filter { node in
       (receiver ?? node) == node && all.contains { $0.origin != node }
         && !all.contains { $0.node == node }
     }
@@ -129,7 +130,7 @@ package final class SyncDelays {
   package var outcome: QuestionOutcome {
     guard changeCount > 0 else { return .unknown }
     guard never.isEmpty, late.isEmpty else { return .found }
-    return coverage.isComplete && unmeasuredNodes.isEmpty ? .clear : .incomplete
+    return verdict.isFullyRead && unmeasuredNodes.isEmpty ? .clear : .incomplete
   }
 
   /// Without a threshold, a change is late after the normal delay of the version and our tolerance.
@@ -150,7 +151,8 @@ package final class SyncDelays {
     self.all = all
     self.receiver = receiver
     nodeNames = facts.nodes.map(\.id)
-    coverage = QuestionCoverage(facts)
+    servers = facts.servers
+    verdict = diagnosis.verdict(on: .changes)
     unmeasuredCount =
       facts.operations.borrowed.indices { operation in
         operation.isAsked

@@ -48,9 +48,7 @@ extension SyncDelays.Delay.Change: MessageArgument {
 
 package struct WordingQuestion: MessageArgument, Hashable {
   package let message: Message
-  package static func `noAccessLog`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("There is no access log of {nodes}, so requests and heartbeats that arrived there cannot be seen. Add `access_log.*.log`; Nacos writes it with `server.tomcat.accesslog.enabled=true`.", "没有 {nodes} 的访问日志，看不到发往该处的请求和心跳。请加上 `access_log.*.log`；设置 `server.tomcat.accesslog.enabled=true` 后 Nacos 才会写该日志。"), ["nodes": nodes.message])) }
   package static var `noServerLog`: Self { Self(message: Message(generated: Bilingual("The input has no log of a Nacos server. Give the log directory of each node.", "输入中没有 Nacos 服务端日志。请给出各节点的日志目录。"))) }
-  package static var `onlyAccessLogs`: Self { Self(message: Message(generated: Bilingual("Access logs show requests, but not what the nodes made of them. Add the `naming-*.log` files.", "访问日志只记录请求，不记录节点的处理结果。请加上 `naming-*.log`。"))) }
   package static var `truncated`: Self { Self(message: Message(generated: Bilingual("The logs have more changes than one run keeps. Select a shorter time with `--since` and `--until`.", "日志中的变更超出了单次运行保留的数量。请用 `--since` 和 `--until` 缩小时间范围。"))) }
   package static func `moreRows`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|row|rows}; `--all` lists them.", "另有 {count} 行；`--all` 可全部列出。"), ["count": count.message])) }
   package static func `inIncident`(number: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (incident {number})", "{what}（故障 {number}）"), ["number": number.message, "what": what.message])) }
@@ -105,7 +103,7 @@ package struct WordingBeats: MessageArgument, Hashable {
   package static var `unseen`: Self { Self(message: Message(generated: Bilingual("Heartbeats cannot be seen in this input.", "无法从输入中看到心跳。"))) }
   package static func `connections`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("A gRPC connection stayed open after {count} {count|request|requests}.", "{count} 次请求之后 gRPC 连接仍保持。"), ["count": count.message])) }
   package static var `grpc`: Self { Self(message: Message(generated: Bilingual("A gRPC client sends no heartbeats. Its connection stays open, which is normal:", "gRPC 客户端不发送心跳，其连接会继续保持，这是正常现象："))) }
-  package static func `unidentified`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The logs do not name the instance of {count} {count|request|requests}, so heartbeats after {count|it|them} cannot be counted.", "有 {count} 个请求在日志中没有指明实例，无法统计其后的心跳。"), ["count": count.message])) }
+  package static func `unidentified`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The console does not log which instance was clicked, so heartbeats after {count} {count|request|requests} cannot be counted.", "控制台不记录点击的是哪个实例，因此无法统计 {count} 个请求之后的心跳。"), ["count": count.message])) }
   package static func `backAfter`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("came back after {time}", "{time}后重新出现"), ["time": time.message])) }
   package static var `stillArriving`: Self { Self(message: Message(generated: Bilingual("they still arrive", "心跳仍在继续"))) }
   package static var `stayedOffline`: Self { Self(message: Message(generated: Bilingual("stayed offline (normal)", "保持下线（正常）"))) }

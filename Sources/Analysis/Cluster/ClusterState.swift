@@ -69,6 +69,8 @@ package final class ClusterState {
   private(set) var mutedLogs = MutedLogs()
   package let interruptions: Interruptions
   package let logBreaks: LogBreaks
+  /// False if the logs are the results of a search, whose silence shows nothing.
+  package var hasRoutineLines = true
   package let observations: NodeObservations
   /// One bit for each log that `coverage` was asked about.
   var askedLogs = UInt32.max

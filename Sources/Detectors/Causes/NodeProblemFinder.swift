@@ -78,6 +78,8 @@ package struct NodeProblemFinder {
       $0.isOver || !$0.isOnlyOfNetwork
         || now - $0.began >= max(Self.stoppingMs, $0.tolerance.firstFailure)
     }
+    // Any other cause is concluded by excluding its look-alikes, which takes the lines that a search leaves out.
+    if !cluster.hasRoutineLines { all.removeAll { $0.signs[.hasEnded] != true } }
     let unexplained = all.filter { $0.cause == nil }
     for index in all.indices {
       extendUntilServing(&all[index])

@@ -6,7 +6,7 @@ import Primitives
 /// A node that just started, lost its copies or was partitioned rebuilds a list before it has its peers' data. An empty
 /// service is normal if all nodes agree, so the check waits until they have had time to.
 struct EmptyListRules: Detector {
-  static let logs: [LogKind] = [.namingPush, .namingDistro]
+  static let logs: [LogKind] = [.namingServer, .namingPush, .namingDistro]
   /// The most by which a push is dated back to its list, in ms.
   private static let maxPushLagMs = OwnDuration.minutes(1)
 
@@ -98,6 +98,9 @@ struct EmptyListRules: Detector {
         clusterState.coverage.shows(
           .namingPush, on: node, from: empty.at - settled, to: empty.at, proof: .start
         ).isYes,
+        clusterState.coverage.shows(
+          .namingServer, on: node, from: empty.at - settled, to: empty.at, proof: .nodeEnd
+        ).isComplete,
         !history.hasChange(on: node, since: empty.at - settled)
       else { continue }
       // An HTTP instance of v2 and v3 may stay on the node that it was registered on (`write-not-forwarded`).

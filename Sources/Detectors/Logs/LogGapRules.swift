@@ -187,13 +187,6 @@ package struct LogGapRules: Detector {
     }
   }
 
-  /// The periods missing from a node's log, oldest first; an ongoing gap ends at `now`.
-  package func gaps(
-    of node: NodeID, _ log: LogKind, at now: Instant
-  ) -> [(from: Instant, until: Instant)] {
-    gaps().filter { $0.node == node && $0.log == log }.map { ($0.from, $0.until ?? now) }
-  }
-
   mutating func forget(_ retention: Retention) {
     done.removeAll { gap in
       gap.after.map { retention.drops(from: gap.before ?? $0, to: $0) } == true

@@ -277,12 +277,20 @@ extension OperationRules {
       replay.state.clients.publishers(of: facts.operation.target, clusterState.names)
     }
     for mark in facts.forgotten {
-      let holders = facts.replays.filter { replay in
+      var holders = facts.replays.filter { replay in
         guard clusterState.wasMember(replay.node, at: mark.at) else { return false }
         // Held when the record went: held now without having been added since, or removed since.
         let next = replay.transitions.first { $0.changedAt > mark.at && isMine($0) }
         return next.map { !$0.kind.isArrival }
           ?? !publishers(on: replay).isEmpty
+      }
+      // If other nodes have removed it, a node's own line about that may not have been read.
+      if holders.count < facts.replays.count {
+        holders = holders.filter {
+          clusterState.coverage.shows(
+            .namingServer, on: $0.node, from: facts.span.from, to: mark.at, proof: .nodeEnd
+          ).isComplete
+        }
       }
       guard !holders.isEmpty else { continue }
       // A node that was cut off still holds a provider that has deregistered.

@@ -56,6 +56,7 @@ package struct AgreementCheck {
 
   package var outcome: StatusOutcome {
     guard facts.inputProblems.isEmpty else { return .unknown }
+    if facts.gaps(limiting: .present).contains(where: \.isSearch) { return .unknown }
     return switch conclusion {
     case .nodesDisagree, .consumersDisagree, .listedWrongly, .memberProblem, .malfunction: .no
     case .missingAnswers, .notComparable, .unreadInput, .noMatch: .unknown

@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 package import Primitives
 
-/// Decides whether a report without findings may say that nothing went wrong.
+/// What the input can show, if it has no findings; a part of `Diagnosis.Verdict`.
 package enum AllClearCheck {
   // The input shows that all is well.
   case nothingWrong, nothingWrongLately
@@ -15,13 +15,13 @@ package enum AllClearCheck {
   case rejectedInput, nothingRead, onlyCollections, onlyRequests, incomplete
   /// Rules or thresholds were changed, so that the logs may have problems that nothing looked for.
   case allFiltered
-  case noNamingLogs(nodes: [InputText])
+  case noNamingLogs, searchResults, gaps
   case notUnderstood(records: Int64, unknown: Int64)
   case nothingInRest, missingAnswers, notComparable
   /// There are so few lines that the answer says what they mean instead.
   case tooFewLines
 
-  package init(_ facts: Facts) {
+  init(_ facts: Facts, gaps: [Facts.Gap]) {
     if facts.inputProblems.contains(where: \.isRejection) {
       self = .rejectedInput
     } else if let answers = facts.registry, !facts.input.hasRecords {
@@ -29,14 +29,23 @@ package enum AllClearCheck {
     } else if facts.input == .responses {
       self = Self.ofLists(in: facts)
     } else {
-      self = Self.gap(in: facts) ?? Self.ofCompleteLogs(in: facts)
+      self = Self.limit(of: facts, gaps: gaps) ?? Self.ofCompleteLogs(in: facts)
     }
   }
 
   /// True if only the filters or the choice of logs rule out an all-clear, and all that was given has been read.
   package var isOnlyNarrow: Bool {
     switch self {
-    case .allFiltered, .noNamingLogs: true
+    case .allFiltered, .noNamingLogs, .gaps: true
+    default: false
+    }
+  }
+
+  var showsAllIsWell: Bool {
+    switch self {
+    case .nothingWrong, .nothingWrongLately, .noTask, .answersAgree, .memberListsAgree,
+      .instanceListsAgree:
+      true
     default: false
     }
   }
@@ -55,7 +64,7 @@ package enum AllClearCheck {
   }
 
   /// What the logs lack for an all-clear; nil if they lack nothing.
-  private static func gap(in facts: Facts) -> Self? {
+  private static func limit(of facts: Facts, gaps: [Facts.Gap]) -> Self? {
     let logs = facts.nodes.flatMap(\.logs)
     let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
     let missed = logs.reduce(0) { $0 + $1.unmatched }
@@ -70,11 +79,12 @@ package enum AllClearCheck {
     if facts.inputProblems.contains(where: \.isFullTable) { return .incomplete }
     guard facts.unreadNodes.isEmpty, facts.inputProblems.isEmpty else { return .nothingInRest }
     guard facts.excerpt.isEmpty else { return .tooFewLines }
+    if facts.isSearchResult { return .searchResults }
     let selectsOnlyTime = facts.otherFilters.map(\.option)
       .allSatisfy(["--since", "--until", "--incident"].contains)
     guard selectsOnlyTime else { return .allFiltered }
-    let nodes = facts.nodesWithoutNamingLogs
-    return nodes.isEmpty ? nil : .noNamingLogs(nodes: nodes)
+    if gaps.isEmpty { return nil }
+    return facts.showsNoLists ? .noNamingLogs : .gaps
   }
 
   private static func ofCompleteLogs(in facts: Facts) -> Self {
@@ -94,37 +104,20 @@ extension Facts {
   /// The filters other than `--about`.
   package var otherFilters: [Filter] { filters.filter { $0.option != "--about" } }
 
-  /// The servers whose logs cannot show what they listed; none if the members were asked for their lists.
-  package var nodesWithoutNamingLogs: [InputText] {
-    guard input == .history(.servers), registry == nil else { return [] }
-    return nodes.filter { node in
-      !node.logs.isEmpty && !node.logs.contains { $0.log.hasPrefix("naming-") }
-    }.map(\.id)
+  /// True if no log can show what a server listed, and the members were not asked for their lists.
+  package var showsNoLists: Bool {
+    registry == nil && !nodes.flatMap(\.logs).contains { $0.log.hasPrefix("naming-") }
   }
 
   /// True for logs of servers in which a request that had no effect leaves no line.
-  package var lacksAccessLogs: Bool {
-    guard input.hasRecords, input.logs != .applications else { return false }
-    return !nodes.flatMap(\.logs).contains { $0.log == LogKind.access.name && $0.records > 0 }
-  }
+  var lacksAccessLogs: Bool { !servers.isEmpty && nodes(without: .access) == servers }
 
   /// True if that limits a verdict on instances; a few lines, or a server's other logs, do not allow one anyway.
-  package var missesRequests: Bool {
-    lacksAccessLogs && input.isHistory && nodesWithoutNamingLogs.count < nodes.count
-  }
+  package var missesRequests: Bool { lacksAccessLogs && input.isHistory && !showsNoLists }
 
   /// True if a risk is more than a notice, which rules out a check mark.
   package var hasSeriousRisk: Bool { risks.contains { $0.severity >= .warning } }
 
   /// The rules whose findings the user has asked for.
   package var askedRules: [InputText] { filters.filter { $0.option == "--only" }.map(\.value) }
-}
-
-extension Diagnosis {
-  /// True if nothing happened, no filter hides a task, no risk is serious, and the logs show both lists and requests.
-  package var allowsAllClear: Bool {
-    guard incidents.isEmpty, facts.hiddenTaskCount == 0 else { return false }
-    return !facts.lacksAccessLogs && facts.nodesWithoutNamingLogs.isEmpty
-      && !facts.hasSeriousRisk
-  }
 }

@@ -119,6 +119,7 @@ package struct DeployCheck {
     if !facts.inputProblems.map(\.source).allSatisfy(silentMembers.contains) {
       gaps.append(.unreadInput)
     }
+    if facts.isSearchResult, facts.registry == nil { gaps.append(.unreadInput) }
     let places = status.damagedLogs.filter(mayHideChange).map(\.place)
     if !places.isEmpty { gaps.append(.damagedLines(places: places)) }
     // The state on each node and in each consumer must be logged or safely inferred.

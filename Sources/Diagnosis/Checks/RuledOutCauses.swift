@@ -38,7 +38,7 @@ package struct RuledOutCauses {
         operation.kind == .offline
           ? .heartbeatsAfterOffline(count: harmless?.measured[.beats]) : .heartbeats(cause))
     }
-    if operation.ruledOut(.sync) != nil, !operation.hasLag,
+    if operation.ruledOut(.sync) != nil, !operation.hasLag, facts.hasAllMembers,
       operation.effects.count(where: { $0.state == .applied }) > 1
     {
       suspects.append(.sync)

@@ -31,11 +31,10 @@ extension Diagnosis {
     copy.uncited = [:]
     // Otherwise the answer would say that all nodes were healthy.
     if copy.nodeProblems.isEmpty, !facts.nodeProblems.isEmpty { copy.includesNodeProblems = false }
-    copy.unfilteredNumbers = numbers
     copy.selectedSpan = Facts.Interval(
       from: incident.interval.from.map { $0 - Tolerance.recovery },
       to: incident.isOver ? incident.interval.to.map { $0 + Tolerance.recovery } : nil)
-    copy.countHidden(withoutKnown.tasks)
+    copy.relate(to: self)
     return Diagnosis(copy)
   }
 
@@ -44,29 +43,12 @@ extension Diagnosis {
     var part = Facts()
     part.nodes = facts.nodes
     part.span = facts.span
+    part.gaps = facts.gaps
     part.shutdown = facts.shutdown
     part.skipped = facts.skippedWithErrors
     part.registry = facts.registry
     part.applications = facts.applications
     part.wrongListings = facts.wrongListings.filter { !$0.operations.isEmpty }
     return Diagnosis(part)
-  }
-}
-
-extension Facts {
-  /// Gives the incidents of a selection the numbers that they have in the `whole` diagnosis.
-  package mutating func relate(to whole: Diagnosis) {
-    unfilteredNumbers = whole.numbers
-    countHidden(whole.tasks)
-  }
-
-  /// Adds those of these tasks that a filter has just removed to `hiddenTaskCount`.
-  mutating func countHidden(_ tasks: [Diagnosis.Task]) {
-    let shown = Set(TaskList(self).tasks.map(\.id))
-    let hidden = tasks.filter { !shown.contains($0.id) }
-    // Node problems share a group, but each is a task of its own.
-    hiddenTaskCount += hidden.grouped(by: \.group).reduce(0) { count, alike in
-      count + (alike[0].group == .nodeProblem ? alike.count : 1)
-    }
   }
 }

@@ -156,7 +156,8 @@ extension Diagnosis {
   package var withoutKnown: Diagnosis {
     guard facts.hasKnownProblems else { return self }
     var rest = facts.withoutKnown
-    rest.unfilteredNumbers = numbers
+    rest.whole = whole
+    rest.whole?.taskIDs = nil
     return Diagnosis(rest)
   }
 }

@@ -99,7 +99,7 @@ private struct NameFilter {
   }
 
   /// - Complexity: O(findings + operations)
-  func narrowed(keeping numbers: IncidentNumbers) -> Facts {
+  func narrowed() -> Facts {
     var part = facts
     part.unresolvedIssues = facts.unresolvedIssues.filter(includes) + clicksStillOpen
     let services = Set(subjects.map(\.listedService))
@@ -125,10 +125,19 @@ private struct NameFilter {
     }
     part.uncited = [:]
     part.askedName = word
-    part.unfilteredNumbers = numbers
+    part.mayHideHarm = mayHideHarm
     // Otherwise the answer would say that all nodes were healthy.
     if part.nodeProblems.isEmpty { part.includesNodeProblems = false }
     return part
+  }
+
+  /// True if the logs do not show all that a node listed of a named instance, or a wrong listing may be of it.
+  private var mayHideHarm: Bool {
+    let timelines = facts.timelines.filter { named.contains($0.subject) }
+    if timelines.contains(where: { !$0.nodesNotShown.isEmpty }) { return true }
+    return facts.wrongListings.borrowed.contains { row in
+      row.subject.ip == nil && services.contains(row.subject.serviceOnly)
+    }
   }
 
   private func includes(_ issue: Facts.UnresolvedIssue) -> Bool {
@@ -211,8 +220,8 @@ extension Facts.Operation {
 extension Diagnosis {
   /// The part about an instance, service, client, node or application.
   package func about(_ word: InputText) -> Diagnosis {
-    var part = NameFilter(facts, about: word).narrowed(keeping: numbers)
-    part.countHidden(withoutKnown.tasks)
+    var part = NameFilter(facts, about: word).narrowed()
+    part.relate(to: self)
     return Diagnosis(part)
   }
 }

@@ -25,7 +25,7 @@ extension FactsBuilder {
     return made
   }
 
-  private func id(of problem: NodeProblem) -> String {
+  func id(of problem: NodeProblem) -> String {
     if let outage = problem.pod {
       let parts = [outage.node, String(outage.began), String(outage.cause == .created)]
       return StableID(parts).text(prefix: "d-")

@@ -156,7 +156,5 @@ extension FactsBuilder {
       rows.removeAll { $0.isWell && !nodeNames.contains($0.node) }
     }
     facts.members = rows
-    let listedCount = memberViews.compactMap(\.members?.count).min() ?? 0
-    facts.unreadMemberCount = max(0, listedCount - memberViews.count)
   }
 }

@@ -15,7 +15,9 @@ extension FactsBuilder {
     var status = ClusterStatus()
     status.at = facts.span.to.map { min($0, moment.milliseconds) }
     status.nodes = nodes(clusterState.servers)
-    addMembersWithoutLogs(to: &status)
+    let members = listedMembers
+    status.areMembersKnown = isStandalone || !members.isEmpty
+    status.membersWithoutLogs = withoutLogs(members, readCount: clusterState.nodeCount)
     let wrong = Dictionary(
       grouping: facts.wrongListings.filter { !$0.isOver && $0.isCertain }, by: \.subject.ip)
     func isListedWrongly(_ instance: InstanceStatus) -> Bool {
@@ -61,28 +63,6 @@ extension FactsBuilder {
     made.ip = InputText(clusterState.names.text(instance.host))
     made.fillPort(from: clusterState.ports)
     return made
-  }
-
-  /// Finds the members without logs in the member lists or, without those, among the targets of syncs.
-  private func addMembersWithoutLogs(to status: inout ClusterStatus) {
-    var members = clusterState.membership.largestList
-    if members.isEmpty {
-      let peers = facts.sync.grouped(by: \.from).map { [$0[0].from] + $0.map(\.to) }
-      members = peers.max { $0.count < $1.count }?.map(\.unredacted) ?? []
-    }
-    status.areMembersKnown = isStandalone || !members.isEmpty
-    // Counted, because the logs may not show which address belongs to which node.
-    guard !isStandalone, members.count > clusterState.nodeCount else { return }
-    func host(_ member: String) -> Substring {
-      member[..<(member.lastIndex(of: ":") ?? member.endIndex)]
-    }
-    status.membersWithoutLogs = members.filter { member in
-      guard !nodeNames.contains(InputText(member)) else { return false }
-      guard let node = clusterState.node(of: member) else { return true }
-      // A directory that is named after a host does not stand for all members on that host.
-      return members.count { host($0) == host(member) } > 1
-        && !clusterState.nodeNames.addresses(of: node).contains(member)
-    }.sorted().map { InputText($0) }
   }
 
   private func row(_ instance: InstanceStatus, at moment: Instant) -> ClusterStatus.Row {

@@ -65,7 +65,7 @@ extension FactsBuilder {
       status: Int(issue.status), candidates: issue.candidates.map(subject),
       hiddenCount: Int(issue.hidden), failedNode: failed?.count == 1 ? failed?.first : nil,
       namespace: namespace(issue.subject.service), newNamespace: namespace(issue.twin),
-      nodeCount: clusterState.nodeCount, isStandalone: isStandalone)
+      nodeCount: facts.hasAllMembers ? clusterState.nodeCount : nil, isStandalone: isStandalone)
   }
 
   /// A remedy, with the request that carries it out or the index of the node problem that prevents that.

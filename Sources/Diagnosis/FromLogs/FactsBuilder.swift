@@ -22,6 +22,9 @@ package final class FactsBuilder {
   private(set) lazy var publications = answersQuestions ? clusterState.publications : [:]
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
+  package var search: Facts.Search?
+  /// The ids of the node problems whose incidents reach into the selected time.
+  var selectedCauses: Set<String> = []
   /// False if a log mixes the lines of several nodes.
   package var comparesNodes = true
   /// The number of instances whose history the analysis had no room for.
@@ -110,7 +113,9 @@ package final class FactsBuilder {
     addPlatformAndStarts()
     addActivity(assessment)
     addMembers(findings: standing, history: table.history)
+    addGaps(besides: concluded.problems)
     addResults(shown, results, table)
+    addUnprovedRepairs(results)
     facts.timelines = shown.records.map {
       timeline($0, table.history, consumers: consumerRecords[$0.key, default: []])
     }
@@ -162,7 +167,9 @@ package final class FactsBuilder {
     truncate(&rows, "wrongListings", on: { assessment.listings.rows[$0.row].end }, by: >)
     let calls = findings.borrowed.filter { $0.isAboutCalls }.compactMap(\.calls)
     // Problems are derived from all node and link findings, including those that filters exclude.
-    let problems = problems.filter(retention.shows).filter(selection.includes)
+    let problems = problems.filter(retention.shows).filter {
+      selection.includes($0) || !selectedCauses.isEmpty && selectedCauses.contains(id(of: $0))
+    }
     return Shown(
       findings: findings, problems: LogAssessment.attributing(findings, to: problems),
       operations: listedOperations(among: places, in: results, findings),

@@ -59,6 +59,23 @@ extension FactsBuilder {
     }
   }
 
+  /// Builds the facts that the options select from the `whole` diagnosis; an incident keeps its cause.
+  package func build(
+    _ assessment: LogAssessment, results: [OperationResult], texts: some EvidenceLoader,
+    selecting whole: Diagnosis
+  ) -> Facts {
+    let selected = whole.occurrences.filter {
+      $0.overlaps(from: selection.since?.milliseconds, to: selection.until?.milliseconds)
+    }
+    let begun = selected.flatMap(\.nodeProblems).filter {
+      selection.includes(beginning: Instant($0.start))
+    }
+    selectedCauses = Set(begun.map(\.id))
+    var part = build(assessment, results: results, texts: texts)
+    part.relate(to: whole)
+    return part
+  }
+
   func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {
     guard selection.hasTimeRange else { return }
     let all = assessment.findings + results.flatMap { assessment.requests.findings(of: $0) }

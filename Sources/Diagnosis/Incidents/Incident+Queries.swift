@@ -107,6 +107,9 @@ extension Incident {
     return Set(reported + harm.emptiedServices + drops.emptyServices).count
   }
 
+  /// True if the logs show that its cause has ended too.
+  package var isKnownToBeOver: Bool { isOver && unprovedRepairs.isEmpty }
+
   /// Whether the fault and its wrong listings have ended, and only something to check keeps the incident open.
   package var awaitsCheck: Bool {
     guard !isOver, !harm.isEmpty, !hasCertainTask else { return false }

@@ -34,6 +34,8 @@ package struct Incident {
   package internal(set) var severity = Severity.notice
   /// Whether the cause and its consequences have ended; there may still be something to check.
   package var isOver = true
+  /// Not empty if only its consequences are seen to end, so that no output may call it over.
+  package internal(set) var unprovedRepairs: [Facts.UnprovedRepair] = []
   /// In order of start time.
   package var nodeProblems: [Facts.NodeProblem] = []
   /// The operations that went wrong or led to the findings, the main one first.

@@ -26,6 +26,10 @@ package struct IncidentBuilder {
 
   /// One incident for each time that something happened, however minor, in no particular order.
   var occurrences: [Incident] {
+    (scope.whole?.parts(in: facts, linked: linkedParts) ?? linkedParts()).map(completed)
+  }
+
+  private func linkedParts() -> [Incident] {
     var links = IncidentLinks(facts)
     return links.sets().map { members in
       var incident = Incident(kind: .other)
@@ -44,7 +48,7 @@ package struct IncidentBuilder {
       incident.findings = findings.map { facts.findings[$0] }
       incident.operations = operations.map { facts.operations[$0] }
       incident.wrongListings = listings.map { facts.wrongListings[$0] }
-      return completed(incident)
+      return incident
     }
   }
 
@@ -78,11 +82,21 @@ package struct IncidentBuilder {
     incident.subjects = subjects(of: incident)
     incident.tasks = taskIndices(of: incident).map { tasks[$0] }
     incident.isOver = incident.nodeProblems.allSatisfy(\.isOver) && incident.openTasks.isEmpty
+    incident.unprovedRepairs = unprovedRepairs(of: incident)
     incident.interval = interval(of: incident)
     incident.period = period(of: incident)
     incident.severity = severity(of: incident)
     incident.maintenance = Maintenance(incident.nodeProblems, scope)
     return incident
+  }
+
+  /// The end of a node problem is a repair.
+  private func unprovedRepairs(of incident: Incident) -> [Facts.UnprovedRepair] {
+    guard !facts.unprovedRepairs.isEmpty, incident.isOver, incident.nodeProblems.isEmpty else {
+      return []
+    }
+    let ids = Set(incident.memberIDs)
+    return facts.unprovedRepairs.filter { ids.contains($0.source) }
   }
 
   /// The instances and services in the order of their importance; failed calls matter more than any operation.

@@ -19,7 +19,7 @@ struct IncidentGrouping {
 
   /// One incident for each time that something happened, however minor, in no particular order.
   let occurrences: [Incident]
-  var numbers: IncidentNumbers { scope.incidentNumbers ?? IncidentNumbers(incidents) }
+  var numbers: IncidentNumbers { scope.whole?.numbers ?? IncidentNumbers(incidents) }
 
   init(_ facts: Facts, tasks: [Diagnosis.Task]) {
     builder = IncidentBuilder(facts, tasks: tasks)
@@ -32,12 +32,14 @@ struct IncidentGrouping {
         .map { tasks[$0] }
       return incident
     }.sorted(on: rank, by: <)
+    // The faults that go on are in the answer about a name only because they may still affect it.
+    if facts.askedName != nil { incidents = incidents.prioritizing(\.hasHurtInstances) }
     let byTime = Array(incidents.indices).sorted(
       on: { (incidents[$0].start ?? .max, incidents[$0].memberIDs.first ?? "") }, by: <)
     for (position, index) in byTime.enumerated() {
       incidents[index].rank = index
       incidents[index].number =
-        if let given = scope.incidentNumbers { given[incidents[index]] } else { position + 1 }
+        if let given = scope.whole?.numbers { given[incidents[index]] } else { position + 1 }
     }
     let caused = facts.consequenceIDs.union(facts.wrongListings.compactMap(\.finding))
     let risks = facts.findings.borrowed.filter { $0.severity >= .warning && $0.isStandingRisk }
@@ -48,14 +50,19 @@ struct IncidentGrouping {
 
   /// Groups the occurrences that are reported as one; what a filter has left of one incident stays together.
   private func folded(_ all: [Incident]) -> [[Incident]] {
-    all.grouped { scope.incidentNumbers?[$0] }.flatMap { own in
-      guard scope.incidentNumbers?[own[0]] == nil else { return [own] }
+    all.grouped { scope.whole?.numbers[$0] }.flatMap { own in
+      guard scope.whole?.numbers[own[0]] == nil else { return [own] }
       return own.enumerated().grouped { Similarity($1, index: $0) }
         .flatMap { recurrences(among: $0.map(\.element)) }
     }
   }
 
   private func isWorthReporting(_ incident: Incident) -> Bool {
+    if let whole = scope.whole, whole.numbers[incident] == nil, incident.tasks.isEmpty,
+      incident.memberIDs.contains(where: whole.hasJudged)
+    {
+      return false
+    }
     let hasHurt = !incident.wrongListings.isEmpty || incident.departure != nil
     if hasHurt || !incident.tasks.isEmpty { return true }
     if scope.hasSeveralWriters, !incident.nodeProblems.isEmpty { return true }
@@ -167,6 +174,8 @@ extension Incident {
   fileprivate var isFault: Bool {
     findingSeverity >= .warning || !subjects.isEmpty || !nodeProblems.allSatisfy(\.isRestart)
   }
+
+  fileprivate var hasHurtInstances: Bool { !harm.isEmpty || drops.count > 0 || mainCalls != nil }
 
   fileprivate var isActiveFault: Bool {
     guard !isOver else { return false }

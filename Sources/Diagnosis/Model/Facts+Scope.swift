@@ -30,7 +30,7 @@ extension Facts {
     /// The problems that the user has acknowledged, whose past consequences are no incident.
     private let knownIDs: Set<String>
     /// Set once a filter has removed something.
-    let incidentNumbers: IncidentNumbers?
+    let whole: WholeDiagnosis?
 
     fileprivate init(_ facts: Facts) {
       writers = facts.nodes.map { node in
@@ -48,7 +48,7 @@ extension Facts {
       hasOnlyRequests = facts.input.logs == .requests
       hasAllFindings = facts.omittedCounts["findings"] == nil
       knownIDs = Set(facts.known.flatMap(\.matches))
-      incidentNumbers = facts.unfilteredNumbers
+      whole = facts.whole
     }
 
     /// Whether nodes copy each other's clients, as they do from 2.0 on.

@@ -16,8 +16,9 @@ package struct Facts: Sendable {
   package var nodes: [Node] = [] { didSet { input = InputKind(self) } }
   /// The members of the cluster when the logs end, or as they answered.
   package var members: [Member] = []
-  /// The number of members whose logs were not given.
-  package var unreadMemberCount = 0
+  /// What was not read of the members' logs; `Verdict` selects those that limit an answer.
+  package var gaps: [Gap] = []
+  var unprovedRepairs: [UnprovedRepair] = []
   package var operations: [Operation] = []
   /// Counts of the routine operations, such as registrations, that `operations` omits because no finding cites them.
   package var uncited: [Operation.Kind: Int] = [:]
@@ -117,8 +118,10 @@ package struct Facts: Sendable {
   var until: Int64?
   /// The number of open tasks, as the answer counts them, that the filters leave out.
   package internal(set) var hiddenTaskCount = 0
-  /// The numbers of the incidents before the first filter; nil without a filter.
-  var unfilteredNumbers: IncidentNumbers?
+  /// The diagnosis before the first filter; nil without a filter.
+  var whole: WholeDiagnosis?
+  /// True if trouble that the facts were narrowed away from may have hit the asked name unseen.
+  package internal(set) var mayHideHarm = false
   /// Set if no line lies between `--since` and `--until`, in which case the other facts mean nothing.
   package var actualLogRange: LogTimeRange?
   /// The sources and result-changing options from the command line, for the "how to reproduce" section.

@@ -2,7 +2,7 @@ package import Primitives
 
 extension Facts {
   /// A time range in ms since the epoch; a nil end is unbounded.
-  package struct Interval: Sendable, Equatable {
+  package struct Interval: Sendable, Hashable {
     package var from: Int64?
     package var to: Int64?
 

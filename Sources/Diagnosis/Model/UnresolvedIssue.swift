@@ -102,14 +102,15 @@ extension Facts.UnresolvedIssue {
     /// The namespace of the service, and the one to which its instances have moved.
     package let namespace: InputText
     package let newNamespace: InputText
-    package let nodeCount: Int
+    /// Nil if some members were not read.
+    package let nodeCount: Int?
     package let isStandalone: Bool
   }
 
   /// True if a cluster has the issue on every node; a list or an answer can end it on some.
   package var isOnAllNodes: Bool {
     guard case .logs(let details) = observation else { return false }
-    return details.nodeCount > 1 && nodes.count == details.nodeCount
+    return nodes.count > 1 && nodes.count == details.nodeCount
   }
 
   /// The id under which the issue is tracked and stored.

@@ -39,6 +39,7 @@ struct TaskList {
     let fault = overridingFault
     return [(true, toDo), (false, toCheck)].flatMap { isCertain, sources in
       let all = sources.map { Diagnosis.Task(isCertain: isCertain, source: $0) }
+        .filter { scope.whole?.includes($0) != false }
       return fault.map { all.ledBy($0.id, since: $0.since) } ?? all.joinedByRepair
     }
   }

@@ -13,6 +13,8 @@ package struct DiscoveredFile: Hashable, Sendable {
   package var readOptions = ReadOptions()
   /// Whether the user named this file explicitly or pasted it.
   package internal(set) var isExplicit = false
+  /// Whether its lines begin with the names of files, as grep prints them.
+  package internal(set) var isFromGrep = false
   /// The name that the captions of a paste give its only node.
   var captionedNode: String?
   /// The outermost archive that contains the file.
@@ -117,10 +119,14 @@ package struct DiscoveredStream: Sendable {
   /// Whether the stream reads only the lines of one pod, host or log from shared files.
   package var isDemultiplexed: Bool { files.contains(where: \.readOptions.isDemultiplexed) }
 
-  /// The indices of the files whose names show that the one before them is missing.
-  package var filesAfterGaps: [Int] {
-    files.indices.dropFirst().filter {
-      LogFileName.lacksFile(between: Path(files[$0 - 1].shown), and: Path(files[$0].shown))
+  /// The rotated files that are missing between two others, each with the timestamps around it.
+  package var missingFiles: [(name: String, after: Int64, before: Int64)] {
+    zip(files, files.dropFirst()).compactMap { earlier, later in
+      guard
+        let name = LogFileName.missingFile(between: Path(earlier.shown), and: Path(later.shown)),
+        let after = earlier.lastTimestamp(), let before = later.firstTimestamp
+      else { return nil }
+      return (name, after, before)
     }
   }
 

@@ -164,14 +164,18 @@ struct FileProbe: Hashable, Sendable {
         stamped += 1
         let last = line.last == 0x0D ? line.dropLast().last : line.last
         if last == 0x20 || last == 0x09 { trailing += 1 }
-      } else if LogLineKind.access(line) != nil {
-        // Text before the host means that the line was quoted.
+      } else if LogLineKind.access(line) != nil || afterFileName.match(line) != nil {
+        // Text before the host or the date means that the line was quoted.
         return true
       }
       return nil
     }
     return isStrange == true || !isWrapped && trailing > 0 && 2 * trailing >= stamped
   }
+
+  /// Matches a date after the name of a log file and possibly a line number, as grep prints them.
+  private static let afterFileName = LineExpression(
+    known: #"\S+\.log[\w.-]*?[:-](?:\d+[:-])?\d{4}-\d\d-\d\d "#)
 
   /// Signatures of images and documents that users send instead of logs.
   ///

@@ -53,8 +53,8 @@ struct LogFileName: Hashable, Sendable {
   private static let numbered = LineExpression(
     known: #"(?s).+\.log(?:\.(\d{4}-\d\d-\d\d))?\.(\d{1,5})(?:\.[a-z][a-z0-9]*)?$"#)
 
-  /// Whether the counters of two files of one log, of which `earlier` is the older, show that one between them is missing.
-  static func lacksFile(between earlier: Path, and later: Path) -> Bool {
+  /// The name of the last file that is missing between two files of one log, by their counters; nil if none is.
+  static func missingFile(between earlier: Path, and later: Path) -> String? {
     func parts(_ path: Path) -> (day: ArraySlice<UInt8>?, number: Int)? {
       let name = path.lastComponent.bytes[...]
       guard let groups = numbered.match(name), let digits = groups[2],
@@ -62,10 +62,18 @@ struct LogFileName: Hashable, Sendable {
       else { return nil }
       return (groups[1].map { name[$0] }, number)
     }
-    guard let (day, number) = parts(later) else { return false }
-    // Logback begins each day with 0.
-    guard let before = parts(earlier), before.day == day else { return day != nil && number > 0 }
-    return abs(number - before.number) > 1
+    guard let (day, number) = parts(later) else { return nil }
+    if let before = parts(earlier), before.day == day {
+      guard abs(number - before.number) > 1 else { return nil }
+    } else if day == nil || number == 0 {
+      // Logback begins each day with 0.
+      return nil
+    }
+    let name = later.lastComponent.bytes[...]
+    guard let counter = numbered.match(name)?[2] else { return nil }
+    // The counter of logrotate grows with age.
+    return String(decoding: name[..<counter.lowerBound], as: UTF8.self)
+      + String(day == nil ? number + 1 : number - 1)
   }
 
   /// Parses the last component of `path`.

@@ -51,8 +51,6 @@ package struct InputError: Error, Hashable, Sendable {
     case listTooLarge(most: Int)
     /// A live run was given a saved instance list.
     case listNotFollowed
-    /// Lines that grep picked from logs.
-    case selection
     case encrypted
     /// Fetching a remote source failed for the given reason.
     case notFetched(String)
@@ -156,7 +154,6 @@ package struct InputError: Error, Hashable, Sendable {
     case .newestFirst(let most): InputErrorWords.newestFirst(megabytes: most >> 20)
     case .listTooLarge(let most): InputErrorWords.listTooLarge(megabytes: most >> 20)
     case .listNotFollowed: InputErrorWords.listNotFollowed
-    case .selection: InputErrorWords.selection
     case .encrypted: InputErrorWords.encrypted
     case .notFetched(let reason): InputErrorWords.notFetched(reason: reason)
     case .notCollected(let reason): Bilingual(reason)

@@ -53,7 +53,8 @@ package final class InputNormalizer: @unchecked Sendable {
   ///
   /// `node` is the name that captions give the only node of a paste.
   /// - Complexity: O(lines sampled); O(bytes) if the file needs repair
-  func repairedCopy(_ path: Path) -> (copy: Copy, isUndated: Bool, node: String?)? {
+  func repairedCopy(_ path: Path) -> (copy: Copy, isUndated: Bool, node: String?, isFromGrep: Bool)?
+  {
     guard let descriptor = try? OpenFile(path) else { return nil }
     let sample = Sample(unwrappingReader(descriptor))
     let need: LineNormalizer.RequiredNormalization =
@@ -61,6 +62,7 @@ package final class InputNormalizer: @unchecked Sendable {
       ? .none : LineNormalizer.need(of: sample.text, isWhole: sample.isWhole, knowledge)
     if need == .none, sample.forms.isEmpty { return nil }
     var node: String?
+    var isFromGrep = false
     let copy = copy(of: path) { file throws(SystemError) in
       var lines = LineNormalizer(knowledge, isUndated: need == .mendingUndated)
       if need != .none { node = lines.findNodes(in: sample.text, isWhole: sample.isWhole) }
@@ -68,10 +70,10 @@ package final class InputNormalizer: @unchecked Sendable {
         text, isLast throws(SystemError) in
         try file.write(need == .none ? text : lines.normalize(text, isLast: isLast))
       }
-      if lines.isSelection { errors.append(InputError(path.text, .selection)) }
+      isFromGrep = lines.isSelection
       return maps + [lines.lineMap]
     }
-    return copy.map { ($0, need == .mendingUndated, node) }
+    return copy.map { ($0, need == .mendingUndated, node, isFromGrep) }
   }
 
   /// Returns an oldest-first copy of a newest-first file, or nil if it is too large to reverse in memory.

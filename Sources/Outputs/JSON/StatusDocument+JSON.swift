@@ -8,7 +8,7 @@ extension StatusDocument {
       json.member("at", at: status.at)
       json.member("outcome", verdict.outcome)
       json.member("verdict", words.text(verdict.headline))
-      json.member("caveats", caveats.map(\.plainText))
+      json.member("caveats", (caveats + gapNotes).map(\.plainText))
       json.object("expectation", verdict.expectation) { json, expectation in
         json.member("state", expectation.goal)
         json.member("address", expectation.address)

@@ -68,7 +68,7 @@ struct InstanceTable: SectionBuilder {
     let groups = states.grouped(by: \.says.plainText)
     let says = groups.map { group in
       let nodes =
-        groups.count == 1
+        groups.count == 1 && facts.hasAllMembers
         ? words(WordingPage.allNodes)
         : wording.abbreviatedList(group.map(\.node), Wording.maxNames)
       return RichText.toned(group[0].says, group[0].isWrong ? .trouble : .faint) + " " + nodes

@@ -50,7 +50,7 @@ package struct HeartbeatsOutput: QuestionOutput {
       json.member("outcome", outcome)
       json.member("verdict", texts.summary.plainText)
       json.member("caveats", texts.caveats.map(\.plainText))
-      json.member("nodesWithoutAccessLog", answer.coverage.nodesWithoutAccessLog)
+      json.member("nodesWithoutAccessLog", diagnosis.facts.nodes(without: .access))
       json.member("unidentifiedRequests", answer.unidentifiedCount)
       json.objects("requests", answer.requests) { json, request in
         json.outlastedRequest(request.operation)

@@ -11,12 +11,8 @@ struct QuestionText {
   }
 
   func text(_ document: QuestionDocument) -> String {
-    let headline: RichText =
-      switch document.outcome {
-      case .clear: .toned("✓ " + .strong(document.summary), .shown)
-      case .found: .toned("● " + .strong(document.summary), .critical)
-      case .incomplete, .unknown: .toned("● " + .strong(document.summary), .warning)
-      }
+    let tone: SemanticColor = document.outcome == .found ? .critical : .warning
+    let headline = RichText.verdict(document.summary, isAllClear: document.isAllClear, tone: tone)
     let scope = RichText.toned([document.title, document.scope].joined(separator: " · "), .faint)
     let head = ([headline, scope] + document.caveats).flatMap { writer.wrapped($0) }
     return ([head] + document.parts.map(lines)).filter { !$0.isEmpty }

@@ -46,7 +46,7 @@ package struct SyncOutput: QuestionOutput {
       json.member("changes", delays.changeCount)
       json.member("lateChanges", delays.lateChangeCount)
       json.member("usualMs", delays.usual?.milliseconds)
-      json.member("nodesWithoutAccessLog", delays.coverage.nodesWithoutAccessLog)
+      json.member("nodesWithoutAccessLog", diagnosis.facts.nodes(without: .access))
       json.member("unmeasuredNodes", delays.unmeasuredNodes)
       json.member("unmeasuredRequests", delays.unmeasuredCount)
       json.objects("nodes", delays.nodes) { json, node in

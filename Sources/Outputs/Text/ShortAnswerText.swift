@@ -113,8 +113,8 @@ package struct ShortAnswerText {
     let text =
       [answer.verdict.headline, answer.incidents].joined(separator: words.gap)
       + answer.verdict.limit
-    let mark: RichText = answer.verdict.isAllClear ? "✓ " : "● "
-    let verdict = RichText.toned(mark + .strong(text), answer.verdict.tone)
+    let verdict = RichText.verdict(
+      text, isAllClear: answer.verdict.isAllClear, tone: answer.verdict.tone)
     let both = writer.line(verdict + "  " + .toned(answer.header, .faint))
     if TextColumns.width(both) <= writer.width { return [both] + wrapped(answer.scope) }
     let header = answer.header.pieces.split(separator: .own(" · "))

@@ -39,10 +39,17 @@ package struct TraceReport {
   ) -> String {
     let words = Localizer(Redactor(options), variants: facts.templateVariants)
     let writer = TextWriter(options)
-    if rows.isEmpty { return writer.line(words(WordingNote.traceEmpty(what: what))) + "\n" }
+    // The answer has these caveats itself.
+    let gaps = answer == nil ? facts.gaps(limiting: .history) : []
+    let notes =
+      gaps.isEmpty ? [] : VerdictNotes(Wording(Diagnosis(facts), options)).sentences(on: gaps)
+    let caveats = notes.flatMap { writer.wrapped($0) }.map { $0 + "\n" }.joined()
+    if rows.isEmpty {
+      return writer.line(words(WordingNote.traceEmpty(what: what))) + "\n" + caveats
+    }
     let trace = Self(facts: facts, words: words, clock: NodeTimeFormatter(facts), writer: writer)
     var timelines = timelines
-    var parts = [writer.line(words(WordingNote.traceOf(what: what))) + "\n"]
+    var parts = [writer.line(words(WordingNote.traceOf(what: what))) + "\n" + caveats]
     if let answer {
       parts.append(ShortAnswerText.text(Wording(answer, options), options))
       // A consumer has no timeline of its own.

@@ -79,7 +79,7 @@ extension LiveRun {
   mutating func open(_ id: SourceID, _ node: String, _ stream: DiscoveredStream, now: Int64) {
     let verdict = probe.verdict(on: stream)
     let number = server(named: node, writing: verdict.kind)
-    analyzer.clusterState.logBreaks.expectGaps(before: stream.filesAfterGaps, in: id)
+    analyzer.clusterState.logBreaks.expect(stream.missingFiles, in: id)
     sources.append(
       Source(
         run: processor(id, node: number, kind: verdict.kind),

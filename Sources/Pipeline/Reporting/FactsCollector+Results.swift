@@ -37,16 +37,19 @@ extension FactsCollector {
       context.isAsked = builder.isAsked
       builder.omittedHistoryCount = context.archive.leftOut
     }
+    if !analyzer.clusterState.hasRoutineLines {
+      results = results.map(\.withoutSilence)
+      context.isRejected = { $0.restsOnSilence || !rejected.allows($0) }
+      context.isDoubtful = { $0.mayBeExcused || hasGuessedTime($0) }
+    }
     let standing = detected + evidenceFindings() + clockFindings()
     let assessment = LogAssessment(results, standing: standing, analyzer.clusterState, context)
 
-    var facts = builder.build(assessment, results: results, texts: texts)
-    if builder.hidesAnything(of: assessment, results: results) {
-      facts.relate(
-        to: Diagnosis(
-          self.builder(base, rejected).build(assessment, results: results, texts: texts)))
+    guard builder.hidesAnything(of: assessment, results: results) else {
+      return builder.build(assessment, results: results, texts: texts)
     }
-    return facts
+    let whole = self.builder(base, rejected).build(assessment, results: results, texts: texts)
+    return builder.build(assessment, results: results, texts: texts, selecting: Diagnosis(whole))
   }
 
   /// A builder that selects everything, and leaves out what only some outputs need.
@@ -54,6 +57,7 @@ extension FactsCollector {
     let builder = FactsBuilder(
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     builder.comparesNodes = rejected.allowsComparingNodes
+    builder.search = search
     builder.retention = analyzer.retention
     builder.listsAllCauses = false
     builder.pods = plan.pods.map { ($0.outages, $0.readAt, $0.errors) }

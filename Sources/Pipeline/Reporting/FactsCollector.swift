@@ -22,6 +22,7 @@ struct FactsCollector {
   let countsSkipped: Bool
   /// The files from which instance lists were read.
   var savedLists: [Path] = []
+  var search: Facts.Search?
   /// The results that a live run no longer analyses.
   var finished = FinishedResults()
 
@@ -95,7 +96,7 @@ struct FactsCollector {
     base.unreadNodes = unreadNodes()
     base.older = older()
     let rejected = RejectedInput(sources, isExcerpt: !base.input.isHistory)
-    base.inputProblems = inputProblems(skipped.flatMap(\.errors), isExcerpt: !base.input.isHistory)
+    base.inputProblems = inputProblems(skipped.flatMap(\.errors))
     base.inputProblems += rejected.problems
     base.inputProblems += unrecognisedFileProblems(base.skipped)
     base.inputProblems += unusedFiles(besides: base.inputProblems)
@@ -120,7 +121,10 @@ struct FactsCollector {
   }
 
   func evidenceFindings() -> [Finding] {
-    guard let first = analyzer.firstAt, let last = analyzer.lastAt else { return [] }
+    // A search leaves out logs, and the lines by which clocks are compared.
+    guard let first = analyzer.firstAt, let last = analyzer.lastAt,
+      analyzer.clusterState.hasRoutineLines
+    else { return [] }
     let nodes = servers.map { node -> LogQualityRules.NodeLogSummary in
       var cut: [LogKind: (records: Int64, bytes: Int64)] = [:]
       for source in sources(of: node) where source.run.coverage.total.cutRecords > 0 {
@@ -236,11 +240,6 @@ struct FactsCollector {
       }
       made[run.kind] = log
     }
-    let now = analyzer.lastAt ?? Instant(0)
-    for kind in made.keys {
-      let gaps = analyzer.detectors.gaps.gaps(of: id, kind, at: now)
-      made[kind]?.gaps = gaps.map { Facts.Interval($0.from, $0.until) }
-    }
     return made.values.sorted { $0.log < $1.log }
   }
 
@@ -290,10 +289,8 @@ struct FactsCollector {
     .sorted { $0.node < $1.node }
   }
 
-  private func inputProblems(_ others: [InputError], isExcerpt: Bool) -> [Facts.InputProblem] {
-    var all = errors + others + sources.flatMap(\.run.errors)
-    // A few lines from grep count as a paste, and the answer already says that they are too few.
-    if isExcerpt { all.removeAll { $0.kind == .selection } }
+  private func inputProblems(_ others: [InputError]) -> [Facts.InputProblem] {
+    let all = errors + others + sources.flatMap(\.run.errors)
     var made = all.map { error in
       var problem = Facts.InputProblem(InputText(error.source), .error(error.words))
       if case .wholeNode = error.kind { problem.isUnreadNode = true }

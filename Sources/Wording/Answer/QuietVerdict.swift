@@ -6,7 +6,7 @@ struct QuietVerdict: SectionBuilder {
   var verdict: ShortAnswer.Verdict {
     func well(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .well, headline: says) }
     func unknown(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .unknown, headline: says) }
-    return switch AllClearCheck(facts) {
+    return switch wording.verdict.basis {
     case .nothingWrong: well(words(WordingNote.nothingWrong))
     case .nothingWrongLately: well(words(WordingNote.nothingWrongLately))
     case .noTask: well(words(WordingVerdict.noTask))
@@ -24,7 +24,8 @@ struct QuietVerdict: SectionBuilder {
     case .incomplete: unknown(words(WordingVerdict.incomplete))
     case .notUnderstood(let records, let missed):
       unknown(words(WordingScope.notUnderstood(records: records, unknown: missed)))
-    case .nothingInRest: unknown(words(WordingScope.nothingInRest))
+    case .searchResults: unknown(words(WordingVerdict.searchResults))
+    case .nothingInRest, .gaps: unknown(words(WordingScope.nothingInRest))
     case .missingAnswers: unknown(wording.localized(facts.missingAnswers ?? Message()))
     case .notComparable: unknown(words(WordingList.notComparable))
     case .tooFewLines: unknown(words(WordingScope.tooFew))

@@ -120,7 +120,8 @@ package final class ShortAnswer {
 
   /// Caveats about the input, such as missing logs and active filters.
   package private(set) lazy var scope: [RichText] =
-    ScopeNotes(wording).sentences(
+    VerdictNotes(wording).sentences(on: wording.verdict.gaps.filter(\.isSearch))
+    + ScopeNotes(wording).sentences(
       countsHiddenTasks: !wording.tasks.isEmpty || wording.facts.otherFilters.isEmpty)
     + builder.unfinishedStarts() + builder.applicationNotes()
 
@@ -159,7 +160,7 @@ package final class ShortAnswer {
 
   /// Notes on input that the verdict does not cover, shown as the last lines.
   package private(set) lazy var caveats =
-    builder.unshown(verdict) + ScopeNotes(wording).skippedErrors()
+    builder.unshown() + ScopeNotes(wording).skippedErrors()
 
   private func shortened(_ tasks: [Entry]) -> [Entry] {
     hasOnlyFirstSteps ? tasks.map { $0.withFirstSteps(wording.words) } : tasks

@@ -22,7 +22,7 @@ extension ShortAnswerBuilder {
     else { return nil }
     let isUnderstood = !facts.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
     // A user who asks about the lines of a shutdown did not expect it.
-    if facts.shutdown != nil, case .tooFewLines = AllClearCheck(facts) {
+    if facts.shutdown != nil, case .tooFewLines = wording.verdict.basis {
       return .stoppedFromOutside
     }
     if !isHistory, facts.shutdown == nil, !isUnderstood || !facts.excerpt.isEmpty {
@@ -63,7 +63,9 @@ extension ShortAnswerBuilder {
 
   /// True if the logs would show a fault of a node, and no problem points to one.
   private var areNodesWell: Bool {
-    guard facts.includesNodeProblems, isHistory, facts.input.logs != .requests, lags.isEmpty,
+    let hasAllNodes = wording.verdict.gaps.allSatisfy { $0.log != nil }
+    guard facts.includesNodeProblems, isHistory, hasAllNodes, facts.input.logs != .requests,
+      lags.isEmpty,
       facts.wrongListings.allSatisfy(\.isDueToRequest),
       !problems.contains(where: { $0.isAboutCalls || $0.isIgnoredList || $0.isFromAnswers })
     else { return false }

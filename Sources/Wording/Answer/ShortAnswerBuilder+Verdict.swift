@@ -35,7 +35,7 @@ extension ShortAnswerBuilder {
       default: verdict(.toDo, WordingVerdict.both(checks: toCheck, count: toDo))
       }
     if facts.missesRequests { verdict.limit = words.gap + words(WordingVerdict.requestsUnseen) }
-    verdict.isAllClear = verdict.isClear && wording.diagnosis.allowsAllClear
+    verdict.isAllClear = verdict.isClear && wording.verdict.isAllClear
     return verdict
   }
 
@@ -46,9 +46,10 @@ extension ShortAnswerBuilder {
   private func verdictWithoutTasks() -> Verdict {
     if !unfinishedStarts().isEmpty { return verdict(.unknown, WordingAnswer.endsInStart) }
     if let stale = staleListVerdict() { return stale }
+    if !wording.verdict.unprovedEnds.isEmpty { return verdict(.unknown, WordingVerdict.endUnseen) }
     let quiet = QuietVerdict(wording).verdict
     // An all-clear requires logs that were fully read and understood.
-    let isComplete = quiet.state != .unknown || AllClearCheck(facts).isOnlyNarrow
+    let isComplete = quiet.state != .unknown || wording.verdict.basis.isOnlyNarrow
     // An answer about one name is a full answer about that name, and its notes count the other tasks.
     if isComplete, facts.hiddenTaskCount > 0, !facts.otherFilters.isEmpty {
       return verdict(.unknown, WordingVerdict.hidesTasks(count: facts.hiddenTaskCount))
@@ -75,7 +76,7 @@ extension ShortAnswerBuilder {
       else { return nil }
       return .noIncident
     }
-    let open = wording.incidents.filter { !$0.isOver }
+    let open = wording.incidents.filter { !$0.isKnownToBeOver }
     guard !open.isEmpty else {
       let end = lastEnd(of: wording.incidents.map(\.period))
       return end.map { .overSince(count: count, time: $0) } ?? .over(count: count)
@@ -107,28 +108,19 @@ extension ShortAnswerBuilder {
     }
   }
 
-  /// Caveats about faults that the input cannot show, to add if no task was found.
+  /// Caveats about faults that the input cannot show.
   ///
-  /// Only an access log shows a request that had no effect, and only logs show that raft works.
-  func unshown(_ verdict: Verdict) -> [RichText] {
+  /// A log that is missing altogether matters only if no task was found, and only logs show that raft works.
+  func unshown() -> [RichText] {
     if !facts.input.hasRecords, !facts.members.isEmpty {
       guard wording.tasks.isEmpty, facts.leavesRaftUnproved else { return [] }
       return [words(WordingRegistry.raftUnproved)]
     }
-    let isLimited = verdict.state == .unknown && !ScopeNotes(wording).skippedErrors().isEmpty
-    let unseen = wording.tasks.isEmpty ? facts.nodesWithoutNamingLogs : []
-    guard facts.input.logs != .applications,
-      verdict.isClear || isLimited && facts.input.hasRecords || !unseen.isEmpty
-    else { return [] }
-    var caveats: [WordingScope] = []
-    if !unseen.isEmpty, hasNoFault {
-      let areAll = unseen.count == facts.nodes.count
-      caveats.append(areAll ? .noNamingLogs : .noNamingLogsOf(nodes: NameList(unseen)))
+    let notes = VerdictNotes(wording)
+    let gaps = (isHistory && !facts.isSearchResult ? wording.verdict.gaps : []).filter { gap in
+      gap.kind != .log || wording.tasks.isEmpty
     }
-    if facts.registry == nil, facts.unreadMemberCount != 0 {
-      caveats.append(.unreadMembers(count: facts.unreadMemberCount))
-    }
-    if facts.lacksAccessLogs { caveats.append(.noAccessLog) }
-    return caveats.map { words($0) }
+    let end = notes.sentence(onEndOf: wording.verdict.unprovedEnds)
+    return [end].compactMap(\.self) + notes.sentences(on: gaps)
   }
 }

@@ -39,7 +39,7 @@ package struct IncidentChapter {
   }
 
   var state: RichText {
-    if incident.isOver { return words(WordingReport.over) }
+    if incident.isKnownToBeOver { return words(WordingReport.over) }
     if incident.awaitsCheck { return words(WordingReport.awaitsCheck) }
     return words(incident.tasks.contains(where: \.isCertain) ? WordingReport.ongoing : .endUnknown)
   }

@@ -161,7 +161,7 @@ extension IncidentTimeline {
       if index == 0, change.isDeparture {
         text += inferredNodes() + stillListing(laggingNodes(history, after: change))
       }
-      if index == last, index > 0, change.nodes.count < history.nodes.count,
+      if index == last, index > 0, change.nodes.count < history.nodes.count, facts.hasAllMembers,
         isHiddenEverywhere(history, at: change.completedAt)
       {
         text += words.semicolon + words(WordingMilestone.allAgree)

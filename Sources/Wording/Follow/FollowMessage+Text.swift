@@ -37,7 +37,14 @@ extension FollowMessage {
         id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,
         interval: Facts.Interval(from: at), healed: true)
       let title = Redactor(options).both(WordingFollow.allClear.message)
-      return Alert(finding: finding, title: title, change: .healed, time: time)
+      let limits = Bilingual { language in
+        var options = options
+        options.language = language
+        let text = FollowMessageText(self, options)
+        return text.limits(of: .present).map(\.plainText).joined(separator: " ")
+      }
+      let summary = limits.isEmpty ? nil : AlertSummary(incidentID: finding.id, text: limits)
+      return Alert(finding: finding, title: title, change: .healed, summary: summary, time: time)
     case .incident(let change, let id):
       func both(_ part: (IncidentMessageText, Localizer) -> RichText) -> Bilingual {
         Bilingual { language in

@@ -45,9 +45,17 @@ struct FollowMessageText {
       let count = counts.byRule.values.reduce(0, +)
       return entry(
         say(.routine(count: count, rules: wording.list(rules), time: clock.second(counts.since))))
-    case .allClear: return entry(.toned(say(.allClear), .shown))
+    case .allClear: return entry(.toned(say(.allClear), .shown), details: limits(of: .present))
     case .summary(let totals): return closing(totals)
     }
+  }
+
+  /// What the logs do not show, in the words of the answer.
+  func limits(of claim: Diagnosis.Verdict.Claim) -> [RichText] {
+    let verdict = message.source.diagnosis.verdict(on: claim)
+    let notes = VerdictNotes(wording)
+    return [notes.sentence(onEndOf: verdict.unprovedEnds)].compactMap(\.self)
+      + notes.sentences(on: verdict.gaps)
   }
 
   private func say(_ message: WordingFollow) -> RichText { words(message) }
@@ -69,7 +77,7 @@ struct FollowMessageText {
       incidents: totals.incidents, notices: totals.notices, operations: totals.operations)
     var sentences = [words(counts)]
     if !totals.isComplete { sentences.append(say(.incomplete)) }
-    sentences += ScopeNotes(wording).skippedErrors()
+    sentences += limits(of: .history) + ScopeNotes(wording).skippedErrors()
     if totals.endsInSilence { sentences.append(say(.silent(time: clock.second(message.at)))) }
     if !tasks.isEmpty {
       sentences.append(say(.stillOpen))

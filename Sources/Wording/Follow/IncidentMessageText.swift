@@ -198,6 +198,11 @@ struct IncidentMessageText {
   }
 
   private var step: RichText {
+    if let incident = change.incident?.base, change.healedAt != nil,
+      let doubt = VerdictNotes(wording).sentence(onEndOf: [incident])
+    {
+      return doubt
+    }
     let builder = ledIncident.map { IncidentSummaryBuilder(incident: $0, wording: wording) }
     guard change.hasAdvice || change.kind == .new && ledIncident?.kind == .nodeProblem else {
       return builder?.safeToDeploy ?? RichText()

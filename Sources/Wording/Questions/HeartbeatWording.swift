@@ -34,7 +34,7 @@ package struct HeartbeatWording {
 
   /// Sentences about the filters, and about what cannot be seen.
   package var caveats: [RichText] {
-    var notes = wording.caveats(answer.coverage)
+    var notes = wording.caveats(answer.verdict, answer.outcome)
     if answer.unidentifiedCount > 0 {
       notes.append(words(WordingBeats.unidentified(count: answer.unidentifiedCount)))
     }
@@ -73,7 +73,7 @@ package struct HeartbeatWording {
   package func document(senders: [String: InputText]) -> QuestionDocument {
     let limit = wording.questionRowLimit
     var document = QuestionDocument(
-      .heartbeats, answer.outcome, summary: summary, caveats: caveats, wording)
+      .heartbeats, answer.outcome, answer.verdict, summary: summary, caveats: caveats, wording)
     document.append(
       table(answer.requests.prefix(limit), senders: senders), of: answer.requests.count, words)
     if !answer.connections.isEmpty { document.parts.append(.paragraph(words(WordingBeats.grpc))) }

@@ -14,6 +14,7 @@ package struct QuestionDocument {
 
   package let title: RichText
   package let outcome: QuestionOutcome
+  package let isAllClear: Bool
   package let summary: RichText
   /// The nodes and the time that the answer covers.
   package let scope: RichText
@@ -21,11 +22,13 @@ package struct QuestionDocument {
   package var parts: [Part] = []
 
   init(
-    _ title: WordingQuestionHeading, _ outcome: QuestionOutcome, summary: RichText,
+    _ title: WordingQuestionHeading, _ outcome: QuestionOutcome, _ verdict: Diagnosis.Verdict,
+    summary: RichText,
     caveats: [RichText], _ wording: Wording
   ) {
     self.title = wording.words(title)
     self.outcome = outcome
+    isAllClear = outcome == .clear && verdict.isAllClear
     self.summary = summary
     self.caveats = caveats
     scope = wording.questionScope
@@ -58,20 +61,16 @@ extension Wording {
     return parts.joined(separator: " · ")
   }
 
-  /// Sentences about the filters, and about what the input lacks.
-  func caveats(_ coverage: QuestionCoverage) -> [RichText] {
+  /// Sentences about the filters, about what the input lacks, and about trouble that the rows do not show.
+  func caveats(_ verdict: Diagnosis.Verdict, _ outcome: QuestionOutcome) -> [RichText] {
     var notes = ScopeNotes(self).sentences()
-    if coverage.servers.isEmpty { return notes + [words(WordingQuestion.noServerLog)] }
-    if facts.unreadMemberCount > 0 {
-      notes.append(words(WordingScope.unreadMembers(count: facts.unreadMemberCount)))
-    }
-    if !coverage.nodesWithoutAccessLog.isEmpty {
-      notes.append(
-        words(WordingQuestion.noAccessLog(nodes: NameList(coverage.nodesWithoutAccessLog))))
-    }
-    if facts.input.logs == .requests { notes.append(words(WordingQuestion.onlyAccessLogs)) }
-    if coverage.isTruncated { notes.append(words(WordingQuestion.truncated)) }
-    return notes
+    if facts.servers.isEmpty { return notes + [words(WordingQuestion.noServerLog)] }
+    notes += VerdictNotes(self).sentences(on: verdict.gaps)
+    if facts.omitsChanges { notes.append(words(WordingQuestion.truncated)) }
+    guard outcome != .found else { return notes }
+    if case .tooFewLines = verdict.basis { notes.append(words(WordingScope.tooFew)) }
+    return notes + ScopeNotes(self).skippedErrors()
+      + [VerdictNotes(self).pointer(of: verdict)].compactMap(\.self)
   }
 
   func questionTable(_ headings: [WordingQuestionHeading], _ rows: [[RichText]]) -> Table {

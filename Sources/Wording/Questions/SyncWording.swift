@@ -45,8 +45,8 @@ package struct SyncWording {
 
   /// Sentences about the filters, and about what could not be measured.
   package var caveats: [RichText] {
-    var notes = wording.caveats(delays.coverage)
-    if delays.outcome == .unknown, !delays.coverage.servers.isEmpty {
+    var notes = wording.caveats(delays.verdict, delays.outcome)
+    if delays.outcome == .unknown, !wording.facts.servers.isEmpty {
       notes.append(words(WordingDelay.needs))
     }
     if !delays.unmeasuredNodes.isEmpty {
@@ -75,7 +75,7 @@ package struct SyncWording {
 
   package var document: QuestionDocument {
     var document = QuestionDocument(
-      .sync, delays.outcome, summary: summary, caveats: caveats, wording)
+      .sync, delays.outcome, delays.verdict, summary: summary, caveats: caveats, wording)
     document.append(nodeTable, of: delays.nodes.count, words)
     if let chart = DelayChart(delays, wording) { document.parts.append(.chart(chart.lines)) }
     let rows = worst(limit: wording.questionRowLimit)

@@ -140,7 +140,7 @@ struct HarmWording: SectionBuilder {
   }
 
   func areAll(_ nodes: [InputText]) -> Bool {
-    nodes.count > 2 && nodes.count == facts.nodes.count && facts.unreadMemberCount == 0
+    nodes.count > 2 && nodes.count == facts.nodes.count && facts.hasAllMembers
   }
 
   /// The nodes joined by "and" or by "or"; nil for too many alternatives.

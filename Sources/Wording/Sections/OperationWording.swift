@@ -119,8 +119,10 @@ struct OperationWording: SectionBuilder {
     if operation.hasLag { return resultByNode(of: operation) }
     guard !done.isEmpty else { return RichText() }
     let isEverywhere = operation.effects.allSatisfy { [.applied, .unchanged].contains($0.state) }
-    // The logs of a single node do not show what the other nodes did.
-    guard isEverywhere, operation.effects.count > 1 else { return resultByNode(of: operation) }
+    // The logs of some nodes do not show what the others did.
+    guard isEverywhere, operation.effects.count > 1, facts.hasAllMembers else {
+      return resultByNode(of: operation)
+    }
     let delays = done.compactMap(\.delayMs?.high)
     guard delays.count == done.count, let longest = delays.max(), longest < CivilCalendar.minute
     else { return words(WordingAnswer.followed) }

@@ -16,6 +16,7 @@ package final class Wording {
   let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
   private(set) lazy var standaloneFindings = facts.standaloneFindings
+  private(set) lazy var verdict = diagnosis.verdict(on: .history)
   private(set) lazy var syncDelays = SyncDelays(diagnosis)
   private(set) lazy var heartbeatsAfterOffline = HeartbeatsAfterOffline(diagnosis)
 

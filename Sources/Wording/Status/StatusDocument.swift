@@ -9,6 +9,7 @@ package struct StatusDocument {
   /// The status as the table shows it; JSON has every row.
   package let status: ClusterStatus
   package let verdict: StatusVerdict
+  private let present: Diagnosis.Verdict
   package var words: Localizer { wording.words }
   private var facts: Facts { wording.facts }
   private var isDeployCheck: Bool { verdict.expectation != nil }
@@ -20,13 +21,16 @@ package struct StatusDocument {
     wording = Wording(Diagnosis(facts), options)
     status = wording.allFacts.status?.tabulated(for: verdict.query) ?? ClusterStatus()
     self.verdict = verdict
+    present = wording.diagnosis.verdict(on: .present)
   }
 
   package var text: String {
     var writer = TextWriter(wording.options)
     if !writer.wraps { writer.width = .max }
     let parts = [
-      ([markedHeadline, .toned(header, .faint)] + caveats).flatMap { writer.wrapped($0) },
+      ([markedHeadline, .toned(header, .faint)] + caveats + gapNotes).flatMap {
+        writer.wrapped($0)
+      },
       memberLines(writer), tableLines(writer),
       notes.flatMap { writer.wrapped($0) },
     ]
@@ -36,7 +40,7 @@ package struct StatusDocument {
 
   package var markdown: String {
     var blocks: [DocumentBlock] = [.heading(words(WordingStatusTable.title), level: 1)]
-    blocks += ([headline, header] + caveats).map { .paragraph($0) }
+    blocks += ([headline, header] + caveats + gapNotes).map { .paragraph($0) }
     if let table = memberTable {
       blocks.append(facts.areMembersWell ? .paragraph(MemberTable(wording).line) : .table(table))
     }
@@ -48,20 +52,26 @@ package struct StatusDocument {
 
   // MARK: above the table
 
-  /// Whether the answer is yes, with no doubt and no unknown state.
+  /// Whether the answer is yes, with no doubt and no unknown state; the live screen reports its own gaps.
   package var isClear: Bool {
     guard verdict.outcome == .yes, verdict.doubts.isEmpty, status.unknownCount == 0,
       status.instances.allSatisfy({ row in row.names { $0 == .unknown }.isEmpty })
     else { return false }
     if isDeployCheck { return true }
-    return facts.areMembersWell && facts.malfunctions.isEmpty && !facts.hasSeriousRisk
+    return facts.areMembersWell && facts.malfunctions.isEmpty && !present.hasTrouble
   }
 
   private var headline: RichText { .strong(wording.localized(verdict.headline)) }
 
   private var markedHeadline: RichText {
-    if isClear { return .toned("✓ " + headline, .shown) }
-    return .toned("● " + headline, verdict.outcome == .no ? .critical : .warning)
+    .verdict(
+      wording.localized(verdict.headline), isAllClear: isClear && present.isFullyRead,
+      tone: verdict.outcome == .no ? .critical : .warning)
+  }
+
+  /// The verdict already names the members without logs, of which saved lists can stand in for some.
+  package var gapNotes: [RichText] {
+    VerdictNotes(wording).sentences(on: present.gaps.filter { !$0.isOfMembers })
   }
 
   private var header: RichText {

@@ -104,14 +104,14 @@ package struct StatusVerdict: Sendable {
 
   /// Sentences on members without logs, and on a shutdown of the cluster.
   private static func gaps(in facts: Facts) -> [Message] {
-    var gaps: [WordingStatusVerdict] = []
+    var gaps: [Message] = []
     if let members = facts.status?.membersWithoutLogs, !members.isEmpty {
-      gaps.append(.missingMembers(names: list(members)))
+      gaps.append(WordingGap(members: members, in: facts).message)
     }
     if let end = facts.shutdown {
-      gaps.append(.shutDown(time: NodeTimeFormatter(facts).second(end)))
+      gaps.append(WordingStatusVerdict.shutDown(time: NodeTimeFormatter(facts).second(end)).message)
     }
-    return gaps.map(\.message)
+    return gaps
   }
 
   /// The sentence on the wrong listings of one instance.

@@ -40,7 +40,7 @@ struct LogGapRuleTests {
       one.evidence.map { Scenario.seconds($0.at) } == [198] && one.opener == one.evidence.first)
   }
 
-  @Test("A gap cites its surrounding lines and appears in the table of logs")
+  @Test("A gap cites its surrounding lines and is in the record of what was read")
   func pause() throws {
     var detectors = DetectorSet(nodeCount: 3)
     let scene = Self.scene([(-170, 200), (400, 700)])
@@ -51,9 +51,13 @@ struct LogGapRuleTests {
     #expect(found.map(\.grade) == ["notice possible"])
     #expect(found.first?.evidence.map { Scenario.seconds($0.at) } == [198, 400])
     #expect(found.first?.healed == true && found.first?.measured[.missingMs] == 202_000)
-    let gaps = detectors.gaps.gaps(of: NodeID(2), .access, at: clusterState.now)
-    #expect(gaps.map { [Scenario.seconds($0.from), Scenario.seconds($0.until)] } == [[198, 400]])
-    #expect(detectors.gaps.gaps(of: NodeID(1), .access, at: clusterState.now).isEmpty)
+    func gaps(on node: UInt16) -> [Range<Instant>] {
+      clusterState.coverage.gaps(on: NodeID(node), in: Instant(0)..<clusterState.now)
+        .filter { $0.log == .access }.map(\.period)
+    }
+    let periods = gaps(on: 2).map { [$0.lowerBound, $0.upperBound].map(Scenario.seconds) }
+    #expect(periods.contains([198, 400]))
+    #expect(!gaps(on: 1).contains { Scenario.seconds($0.upperBound) == 400 })
   }
 
   @Test("A log that begins after the node's other logs is reported")

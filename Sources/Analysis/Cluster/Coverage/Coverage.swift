@@ -7,7 +7,7 @@ package struct Coverage {
   /// Yes, or the first reason why not, in this order.
   package enum Answer: Equatable, Sendable {
     case yes
-    /// No line of the log was read.
+    /// No line of the log was read, or only those that a search found.
     case missing
     case beginsLater
     case endsEarlier
@@ -119,7 +119,7 @@ package struct Coverage {
   private func extent(of log: LogKind, on node: NodeID) -> LogExtent {
     let bit: UInt32 = 1 &<< UInt32(log.rawValue)
     if cluster.askedLogs & bit == 0 { cluster.askedLogs |= bit }
-    return cluster.state(of: node).extent(of: log)
+    return cluster.hasRoutineLines ? cluster.state(of: node).extent(of: log) : LogExtent()
   }
 
   /// True if a node has no Raft log because nothing happened.

@@ -11,6 +11,7 @@ package final class Interruptions {
     var from: Instant
     /// The distant future while it lasts.
     var until: Instant
+    var missingFile: String?
   }
 
   /// The periods that are kept per node and kind.
@@ -31,8 +32,11 @@ package final class Interruptions {
   /// Records that a log, or with nil every log, has no lines although the node ran.
   ///
   /// A second call moves the end.
-  package func recordHole(in log: LogKind?, on node: NodeID, from: Instant, until: Instant?) {
-    let hole = Period(log: log, reason: .hole, from: from, until: until ?? .distantFuture)
+  package func recordHole(
+    in log: LogKind?, on node: NodeID, from: Instant, until: Instant?, missingFile: String? = nil
+  ) {
+    let hole = Period(
+      log: log, reason: .hole, from: from, until: until ?? .distantFuture, missingFile: missingFile)
     losses[Int(node.rawValue)].removeAll { $0.reason == .hole && $0.log == log && $0.from == from }
     append(hole, on: node)
   }
@@ -92,6 +96,16 @@ package final class Interruptions {
   func losses(in log: LogKind, on node: NodeID) -> [Range<Instant>] {
     losses[Int(node.rawValue)].filter { $0.log ?? log == log }.map {
       $0.from..<max($0.from, $0.until)
+    }
+  }
+
+  /// The periods for which any log of a server lacks lines, those of missing files first.
+  func gaps(on node: NodeID) -> [LogGap] {
+    losses[Int(node.rawValue)].sorted(on: { $0.missingFile == nil ? 1 : 0 }, by: <).map { loss in
+      let reason: LogGap.Reason = loss.reason == .droppedLines ? .droppedLines : .noLines
+      return LogGap(
+        log: loss.log, from: loss.from, to: loss.until,
+        loss.missingFile.map(LogGap.Reason.missingFile) ?? reason)
     }
   }
 

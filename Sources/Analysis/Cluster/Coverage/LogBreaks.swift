@@ -11,14 +11,17 @@ package final class LogBreaks {
   private static let rhythmicLogs = Coverage.connectionCheckLogs + [.config, .remote, .access]
   /// The time of the last line of each node's naming-server.log, indexed by node id.
   private var lastNamingLines: [Instant]
-  /// For the logs that lack a file: the files that follow one, and the time of the last line.
-  private var incomplete: [SourceID: (filesAfterGaps: ArraySlice<Int>, lastLine: Instant?)] = [:]
+  /// For the logs that lack files: those whose time has not come yet.
+  private var missingFiles: [SourceID: ArraySlice<MissingFile>] = [:]
+
+  /// A rotated file's name, and the timestamps of the lines before and after it, as written.
+  package typealias MissingFile = (name: String, after: Int64, before: Int64)
 
   init(nodeCount: Int) { lastNamingLines = Array(repeating: .distantFuture, count: nodeCount + 1) }
 
-  /// Declares the files of a log, by their ascending indices, whose names show that the one before is missing.
-  package func expectGaps(before files: [Int], in source: SourceID) {
-    if !files.isEmpty { incomplete[source] = (files[...], nil) }
+  /// Declares the files that are missing between those of a log, oldest first.
+  package func expect(_ files: [MissingFile], in source: SourceID) {
+    if !files.isEmpty { missingFiles[source] = files[...] }
   }
 
   /// Records the first line of a log in each second.
@@ -26,9 +29,8 @@ package final class LogBreaks {
     guard !SyntheticTime.holds(event.at.milliseconds), !event.flags.contains(.late) else { return }
     recordSleep(before: event.at, cluster)
     if Self.rhythmicLogs.contains(event.log) { lastRhythmicLine = event.at }
-    guard let hole = missingFile(before: event) ?? missingDays(before: event, cluster) else {
-      return
-    }
+    if !missingFiles.isEmpty { recordMissingFile(after: event, cluster) }
+    guard let hole = missingDays(before: event, cluster) else { return }
     cluster.interruptions.recordHole(
       in: event.log, on: event.node, from: hole.lowerBound, until: hole.upperBound)
   }
@@ -56,14 +58,17 @@ package final class LogBreaks {
     if isSleep { sleeps.append((lastLine + Tolerance.sameMoment)..<time) }
   }
 
-  private func missingFile(before event: Event) -> Range<Instant>? {
-    guard !incomplete.isEmpty, let (files, last) = incomplete[event.evidence.source] else {
-      return nil
+  /// Records the hole with the last second before it, because rules conclude from its silence long before it ends.
+  private func recordMissingFile(after event: Event, _ cluster: ClusterState) {
+    let written = event.at.milliseconds + cluster.clocks.ahead(event.node)
+    while let file = missingFiles[event.evidence.source]?.first,
+      file.after - written < Tolerance.sameRequest
+    {
+      missingFiles[event.evidence.source]?.removeFirst()
+      cluster.interruptions.recordHole(
+        in: event.log, on: event.node, from: event.at + (file.after - written) + 1,
+        until: event.at + (file.before - written), missingFile: file.name)
     }
-    let remaining = files.drop { $0 <= event.evidence.file }
-    incomplete[event.evidence.source] = (remaining, event.at)
-    guard remaining.count < files.count, let last else { return nil }
-    return min(last + Tolerance.sameMoment, event.at)..<event.at
   }
 
   /// The local days without a line of naming-server.log.

@@ -148,6 +148,12 @@ extension ClusterState {
     nodeCount - membership.history.period(at: moment).absentNodes.count
   }
 
+  /// The members before each change, and the time of that change.
+  package var formerMembers: [(members: [String], until: Instant)] {
+    let periods = membership.history.periods
+    return zip(periods, periods.dropFirst()).map { ($0.members.sorted(), $1.from) }
+  }
+
   /// The time at which a server was removed from the members; nil unless it has been one, and is none now.
   package func departure(of node: NodeID) -> Instant? {
     let periods = membership.history.periods

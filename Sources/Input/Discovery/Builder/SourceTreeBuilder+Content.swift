@@ -132,6 +132,7 @@ extension SourceTreeBuilder {
     guard let repair = normalizer?.repairedCopy(file.path) else { return file }
     var result = replacing(file, by: repair.copy)
     result.captionedNode = repair.node
+    result.isFromGrep = repair.isFromGrep
     if repair.isUndated {
       result.probe.content = .server
       (result.probe.isUndated, result.readOptions.isUndated) = (true, true)

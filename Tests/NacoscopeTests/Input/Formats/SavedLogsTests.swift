@@ -244,7 +244,8 @@ struct SavedLogsTests {
       try saved.putLines(at: { _ in "found.txt" }) { $1.contains("10.0.4.1") ? "\($0):\($1)" : "" }
       #expect(saved.report.nodes.map(\.id.unredacted) == SavedLogs.fixture.nodes)
       let answer = try ToolRunner.run(["--brief", saved.folder.path])
-      #expect(answer.status == 2 && answer.out.contains("grep"), "\(answer.out)")
+      #expect(answer.status != 2, "\(answer.err)")
+      #expect(answer.out.contains("Every line contains 10.0.4.1"), "\(answer.out)")
     }
   }
 

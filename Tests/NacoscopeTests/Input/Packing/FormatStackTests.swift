@@ -72,7 +72,7 @@ struct FormatStackTests {
         let stack: Comment = "\(collector.name), \(way): \(script)"
         #expect(report.nodes == plain.nodes && report.records == plain.records, stack)
         #expect(report.findings == plain.findings && !plain.findings.isEmpty, stack)
-        #expect(report.inputProblems.count == (collector.name == "grep" ? 1 : 0), stack)
+        #expect(report.inputProblems.isEmpty, stack)
         #expect(Self.wrongCitations(of: report, in: files) == [], stack)
       }
     }

@@ -1,0 +1,34 @@
+import Analysis
+import Primitives
+
+// What is left of the rules' results if the logs are search results, whose silence shows nothing.
+extension Finding {
+  /// The rules that find a line missing, or a list without its change.
+  private static let rulesOfSilence: Set<Rule> = [
+    .nodeSilent, .logGap, .logLoss, .syncMissing, .splitView, .wrongListing, .ghostInstance,
+    .operationMissedTarget, .deleteHadNoEffect, .providersVanished,
+  ]
+
+  package var restsOnSilence: Bool { Self.rulesOfSilence.contains(rule) }
+
+  /// True if the routine lines of a start, a shutdown or a recovery could have excused it.
+  package var mayBeExcused: Bool {
+    guard let logged else { return rule.descriptor.topic == .nodes }
+    return !logged.suppressionConditions.isEmpty && ended - began <= Tolerance.longestStart
+  }
+}
+
+extension OperationResult {
+  /// The result in which a node without a line about the change is unknown instead of behind.
+  package var withoutSilence: OperationResult {
+    let known = effects.map { effect in
+      guard effect.isBehind || effect.isLagging else { return effect }
+      var unknown = effect
+      (unknown.state, unknown.reason, unknown.lag) = (.notEvaluable, .noLog, nil)
+      return unknown
+    }
+    return OperationResult(
+      operation: operation, effects: known, differential: differential,
+      findings: findings.filter { !$0.restsOnSilence }, heartbeats: heartbeats)
+  }
+}

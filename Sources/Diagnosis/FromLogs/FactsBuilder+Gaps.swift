@@ -1,0 +1,188 @@
+import Analysis
+import Detectors
+import Primitives
+
+// What was not read, and the repairs that the logs therefore do not show.
+extension FactsBuilder {
+  /// Fills `gaps`, and the gaps of each log.
+  func addGaps(besides problems: [NodeProblem]) {
+    guard hasServers, facts.input.hasRecords else { return }
+    if let search { facts.gaps = [Facts.Gap(.search(term: search.term))] }
+    // A search explains every line, log and member that it lacks.
+    guard search?.hasRoutineLines != false else { return }
+    facts.gaps += unreadMembers
+
+    let periods = clusterState.servers.flatMap { gaps(on: $0, besides: problems) }
+    for index in facts.nodes.indices {
+      let own = periods.filter { $0.nodes == [facts.nodes[index].id] }
+      for (place, log) in facts.nodes[index].logs.enumerated() {
+        facts.nodes[index].logs[place].gaps = own.filter { $0.log?.name == log.log }.map(\.period)
+      }
+    }
+    let merged = periods.grouped { Facts.Gap($0.kind, log: $0.log, period: $0.period) }.map {
+      Facts.Gap($0[0].kind, nodes: $0.flatMap(\.nodes), log: $0[0].log, period: $0[0].period)
+    }
+    facts.gaps += merged.sorted(on: \.period.durationMs, by: >) + missingLogs
+  }
+
+  // MARK: members
+
+  /// The present members according to the member lists or, without those, the targets of syncs.
+  var listedMembers: [String] {
+    let listed = clusterState.membership.largestList
+    guard listed.isEmpty else { return listed }
+    let peers = facts.sync.grouped(by: \.from).map { [$0[0].from] + $0.map(\.to) }
+    return peers.max { $0.count < $1.count }?.map(\.unredacted) ?? []
+  }
+
+  /// Those of the members that may have no logs among the `readCount` servers.
+  func withoutLogs(_ members: [String], readCount: Int) -> [InputText] {
+    // Counted, because the logs may not show which address belongs to which node.
+    guard !isStandalone, members.count > readCount else { return [] }
+    func host(_ member: String) -> Substring {
+      member[..<(member.lastIndex(of: ":") ?? member.endIndex)]
+    }
+    return members.filter { member in
+      guard !nodeNames.contains(InputText(member)) else { return false }
+      guard let node = clusterState.node(of: member) else { return true }
+      // A directory that is named after a host does not stand for all members on that host.
+      return members.count { host($0) == host(member) } > 1
+        && !clusterState.nodeNames.addresses(of: node).contains(member)
+    }.sorted().map { InputText($0) }
+  }
+
+  /// The present members without logs or, if there is none, those that have left.
+  private var unreadMembers: [Facts.Gap] {
+    let present = (members: listedMembers, until: Instant.distantFuture)
+    return ([present] + clusterState.formerMembers.reversed()).lazy.compactMap { members, until in
+      let readCount = self.clusterState.readMemberCount(at: until - 1)
+      let names = self.withoutLogs(members, readCount: readCount)
+      guard !names.isEmpty else { return nil }
+      let count = min(names.count, members.count - readCount)
+      let period = Facts.Interval(to: until == .distantFuture ? nil : until.milliseconds)
+      return Facts.Gap(.members(count: count), nodes: names, period: period)
+    }.prefix(1).map(\.self)
+  }
+
+  // MARK: logs
+
+  /// The logs without which a change or a request can leave no line; 1.x has its lists in naming-server.log.
+  private var missingLogs: [Facts.Gap] {
+    [LogKind.namingServer, .namingPush, .access].compactMap { log in
+      let lacking = zip(facts.nodes, clusterState.servers).filter { node, id in
+        guard !node.logs.isEmpty, log != .namingPush || !isV1(id) else { return false }
+        // A node without subscribers has an empty push log, but an empty access log may be one that is switched off.
+        return !node.logs.contains { $0.log == log.name && (log != .access || $0.bytes > 0) }
+      }
+      return lacking.isEmpty ? nil : Facts.Gap(.log, nodes: lacking.map(\.0.id), log: log)
+    }
+  }
+
+  private func gaps(on node: NodeID, besides problems: [NodeProblem]) -> [Facts.Gap] {
+    guard let from = facts.span.from, let to = facts.lastMoment, from < to,
+      !SyntheticTime.holds(from), !SyntheticTime.holds(to)
+    else { return [] }
+    let own = problems.filter { $0.nodes.contains(node) }
+    return clusterState.coverage.gaps(on: node, in: Instant(from)..<Instant(to))
+      .filter { gap in !own.contains { $0.explains(gap) } }
+      .map { gap in
+        let period = Facts.Interval(gap.period.lowerBound, gap.period.upperBound)
+        return Facts.Gap(.init(gap.reason), nodes: [nodeName(node)], log: gap.log, period: period)
+      }
+  }
+
+  // MARK: repairs
+
+  /// Fills `unprovedRepairs`: a wrong listing also ends when its instance goes away, although the fault goes on.
+  func addUnprovedRepairs(_ results: [OperationResult]) {
+    var timely: TimelyChanges?
+    func check(_ source: String, on node: NodeID, _ channel: Channel, since: Instant, arrived: Bool)
+    {
+      let log: LogKind = channel == .distro ? .protocolDistro : .alipayJraft
+      let isRead = clusterState.coverage.shows(log, on: node, at: since, proof: .none) != .missing
+      // With the log that would show a fault going on, a late arrival is the repair.
+      if arrived, isRead { return }
+      timely = timely ?? TimelyChanges(results, clusterState)
+      guard timely?.reached(node, through: channel, after: since) == false else { return }
+      facts.unprovedRepairs.append(
+        Facts.UnprovedRepair(source: source, node: nodeName(node), missingLog: isRead ? nil : log))
+    }
+
+    let unexplained = facts.operations.borrowed.filter { $0.hasLag }.flatMap { operation in
+      operation.effects.filter { $0.lag?.isCertain == true && $0.lag?.cause == nil }
+        .map { (operation.id, $0.node) }
+    }
+    let nodesByID = Dictionary(grouping: unexplained, by: \.0).mapValues { $0.map(\.1) }
+    for result in results
+    where !nodesByID.isEmpty && result.effects.contains(where: { $0.lag != nil }) {
+      let id = id(of: result.operation)
+      for effect in result.effects where nodesByID[id]?.contains(nodeName(effect.node)) == true {
+        check(
+          id, on: effect.node, clusterState.channel(of: result.operation),
+          since: result.operation.start, arrived: effect.state == .applied)
+      }
+    }
+    for row in facts.wrongListings.borrowed.filter({ $0.isUnexplainedMiss }) {
+      guard let id = row.finding,
+        let node = clusterState.servers.first(where: { nodeName($0) == row.node })
+      else { continue }
+      check(id, on: node, .distro, since: Instant(row.from), arrived: false)
+    }
+  }
+}
+
+/// When the last change through each channel was made that reached each node in time.
+private struct TimelyChanges {
+  private var last: [NodeID: [Channel: Instant]] = [:]
+
+  init(_ results: [OperationResult], _ cluster: ClusterState) {
+    results.borrowed.visit { result in
+      for effect in result.effects where effect.state == .applied && effect.lag == nil {
+        record(result.operation.start, on: effect.node, cluster.channel(of: result.operation))
+      }
+    }
+    cluster.eachArrival { arrival in
+      for copy in arrival.copies { record(arrival.at, on: copy.node, .distro) }
+    }
+  }
+
+  private mutating func record(_ time: Instant, on node: NodeID, _ channel: Channel) {
+    last[node, default: [:]][channel] = max(time, last[node]?[channel] ?? time)
+  }
+
+  func reached(_ node: NodeID, through channel: Channel, after time: Instant) -> Bool {
+    last[node]?[channel].map { $0 > time } == true
+  }
+}
+
+extension Facts.WrongListing {
+  /// True for a registration or removal without a request that did not arrive, for no known reason.
+  fileprivate var isUnexplainedMiss: Bool {
+    guard isCertain, isOver, cause == nil, operations.isEmpty else { return false }
+    return mechanism == .registrationNotReceived || mechanism == .removalNotReceived
+  }
+}
+
+extension NodeProblem {
+  /// True if the node had nothing to log throughout the gap, because it did not run or nobody reached it.
+  fileprivate func explains(_ gap: LogGap) -> Bool {
+    guard gap.reason == .noLines, kind != .logHole else { return false }
+    let stoodStill = isUnresponsive || signs[.isAbsent] == true
+    let ends = [gap.period.lowerBound, gap.period.upperBound]
+    return (stoodStill || gap.log != nil)
+      && ends.allSatisfy { lasts(at: $0, within: Tolerance.recovery) }
+  }
+}
+
+extension Facts.Gap.Kind {
+  fileprivate init(_ reason: LogGap.Reason) {
+    self =
+      switch reason {
+      case .noLines: .lines(.absent)
+      case .missingFile(let name): .missingFile(InputText(name))
+      case .droppedLines: .lines(.dropped)
+      case .muted: .lines(.muted)
+      case .disconnected: .lines(.disconnected)
+      }
+  }
+}
