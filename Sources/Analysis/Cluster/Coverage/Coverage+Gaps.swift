@@ -25,13 +25,21 @@ extension Coverage {
     }
     let sleeps = cluster.sleeps.filter { cluster.history(of: node).isRunning(at: $0.lowerBound) }
       .map { LogGap(log: nil, period: $0, reason: .noLines) }
+    // Without a log that is written steadily, all logs of a node can be silent.
+    let isSteady = hasRegularLines(on: node) || isRegular(.access, on: node)
+    let losses = cluster.interruptions.gaps(on: node).filter { $0.log != nil || isSteady }
     let all =
-      missingEnds(of: node, in: period) + cluster.interruptions.gaps(on: node) + muted + sleeps
+      missingEnds(of: node, in: period) + losses + muted + sleeps
       + missingEnds(ofAccessLogOn: node, in: period) + missingEnds(ofNamingLogOn: node, in: period)
     return all.reduce(into: [LogGap]()) { kept, gap in
       let part = LogGap(log: gap.log, period: gap.period.clamped(to: period), reason: gap.reason)
       if !part.period.isEmpty, !kept.contains(where: { $0.includes(part) }) { kept.append(part) }
     }.sorted(on: \.period.lowerBound, by: <)
+  }
+
+  /// True if a rotated file of the log is missing at some time from `from` to `to`.
+  func lacksFile(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Bool {
+    cluster.interruptions.lacksFile(of: log, on: node, from: from, to: to)
   }
 
   /// The times before the node's first line and after its last, unless it was not running or no member then.
@@ -78,17 +86,21 @@ extension Coverage {
     guard has(.namingServer, on: node), let first = changes.first?.first.at,
       let last = changes.last(where: { $0.first.at < period.upperBound })?.first.at
     else { return [] }
-    return missingEnds(of: .namingServer, on: node, expectedFrom: first, to: last, in: period)
+    // A quiet log ends long before the others, which must not look like a second gap when all of them end early.
+    let begin = firstLine(of: node)
+    let read = begin..<max(begin, cluster.state(of: node).lastSeen ?? begin)
+    return missingEnds(
+      of: .namingServer, on: node, expectedFrom: first, to: last, in: period.clamped(to: read))
   }
 
-  /// The times before and after a log that lacks the lines which it should have while the node's other logs go on.
+  /// The times before and after a log that lacks the lines which it should have while the node runs.
   private func missingEnds(
     of log: LogKind, on node: NodeID, expectedFrom from: Instant, to: Instant,
     in period: Range<Instant>
   ) -> [LogGap] {
     let state = cluster.state(of: node)
-    let up = state.firstStart?.upperBound ?? firstLine(of: node)
-    let down = min(period.upperBound, state.lastStop?.at ?? state.lastSeen ?? .distantPast)
+    let up = state.firstStart?.upperBound ?? period.lowerBound
+    let down = min(period.upperBound, state.lastStop?.at ?? .distantFuture)
     let (first, last) = (begin(of: log, on: node), end(of: log, on: node))
     var gaps: [LogGap] = []
     if first - max(from, up) > Tolerance.deadNode {

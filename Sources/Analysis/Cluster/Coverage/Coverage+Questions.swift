@@ -82,9 +82,11 @@ extension Coverage {
 
   /// True if naming-server.log has the 1.x datums up to `moment`.
   ///
-  /// They come just before the lists in naming-event.log, and have more detail.
+  /// They come just before the lists in naming-event.log, and have more detail. Those lists cannot fill in for a
+  /// missing file, because the next datum is compared with the last one before it.
   package func showsDatums(on node: NodeID, at moment: Instant) -> Bool {
     shows(.namingServer, on: node, at: moment - Tolerance.logPause, proof: .end).isComplete
+      || lacksFile(of: .namingServer, on: node, from: moment - Tolerance.logPause, to: moment)
   }
 
   /// True if the logs would show running clients registering again between the node's last start and `end`.

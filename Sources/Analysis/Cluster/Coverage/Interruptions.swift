@@ -109,6 +109,12 @@ package final class Interruptions {
     }
   }
 
+  func lacksFile(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Bool {
+    losses[Int(node.rawValue)].contains {
+      $0.missingFile != nil && $0.log == log && $0.from < to && from < $0.until
+    }
+  }
+
   /// The times for which a server stood still, in order.
   package func stalls(on node: NodeID) -> [ClosedRange<Instant>] {
     stalls[Int(node.rawValue)].map { $0.from...max($0.from, $0.until) }

@@ -301,6 +301,9 @@ struct EffectQuery {
     guard isOld, step.isBehind, step.reason != .changeNotLogged, isV1 || isWatched else {
       return OperationEffect(node, .notEvaluable, isV1 ? .noLog : .noPush)
     }
+    if !isV1, mayListUnloggedInstances(node, at: due) {
+      return OperationEffect(node, .notEvaluable, .noLog)
+    }
     // The node applied the change later, which a new subscriber's list or its raft log shows.
     if !isV1, operation.kind != .online, let next = track.listingEnd(after: due),
       next.state == .offline, next.from <= end + Tolerance.sameRequest
@@ -311,6 +314,16 @@ struct EffectQuery {
     var effect = OperationEffect(node, .notApplied, line == nil ? .silent : .stillShown)
     effect.evidence = line.map { [$0] } ?? []
     return effect
+  }
+
+  /// True if the registrations in a missing file can explain the size of a list, and no outage does.
+  private func mayListUnloggedInstances(_ node: NodeID, at due: Instant) -> Bool {
+    let start = cluster.state(of: node).processStart
+    guard cluster.coverage.lacksFile(of: .namingServer, on: node, from: start, to: due) else {
+      return false
+    }
+    let channel = cluster.channel(of: operation)
+    return cluster.history(of: node).outage(on: channel, at: due, asOf: service.moment) == nil
   }
 
   /// True if a list that grew may hold a newly registered instance rather than one that was offline.
