@@ -45,13 +45,19 @@ package struct Retention: Sendable {
     for issue in assessment.issues { next.keep(issue.evidence) }
     // The times at which something that is still open began.
     var starts = assessment.issues.map(\.since)
-    for result in results where shows(result.operation) {
+    let shown = results.filter { shows($0.operation) }
+    for result in shown {
       let findings = assessment.requests.findings(of: result)
       if findings.contains(where: { $0.isOpen(clusterState) || $0.ended >= horizon }) {
         next.operations.insert(result.operation.id)
       }
-      guard next.shows(result.operation) else { continue }
-      for finding in findings { next.keep(finding) }
+    }
+    // Results are in time order and a context is later than its operation, so one pass also finds the context's own.
+    for result in shown where next.shows(result.operation) {
+      if next.operations.contains(result.operation.id) {
+        next.operations.formUnion(assessment.requests.context(of: result.operation))
+      }
+      for finding in assessment.requests.findings(of: result) { next.keep(finding) }
       next.keep(result.operation.evidence + [Citation(result.operation.opener)])
     }
     let findings = assessment.findings.filter(shows)

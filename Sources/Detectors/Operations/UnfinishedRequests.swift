@@ -30,7 +30,7 @@ package struct UnfinishedRequests {
   /// Index in `operationResults` of the last request for each instance.
   private var last: [TargetKey: Int] = [:]
   /// Successful writes with an unknown instance, sorted by end time.
-  private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID)]
+  private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID, id: Int)]
   /// The gRPC requests of each service, sorted by time.
   private lazy var clientRequests = Dictionary(
     grouping: results.borrowed.indices { $0.operation.via == .grpc },
@@ -47,6 +47,8 @@ package struct UnfinishedRequests {
   private var departures: [Int: Instant] = [:]
   /// Ids of the offlines whose instance a node still holds and hides, and which can therefore still be undone.
   private(set) var offlinesInForce: Set<Int> = []
+  /// By the id of an undone operation, the ids of the requests that may have put its instance online.
+  private var possibleOnlines: [Int: [Int]] = [:]
 
   /// Evaluates the requests against the cluster state at `clusterState.closing`.
   package init(
@@ -66,7 +68,7 @@ package struct UnfinishedRequests {
     hidden = operationResults.borrowed.filter {
       $0.operation.kind == .write && $0.operation.status < 400
     }
-    .compactMap { one in one.operation.span.map { ($0, one.operation.service) } }
+    .compactMap { one in one.operation.span.map { ($0, one.operation.service, one.operation.id) } }
     .sorted { $0.span.to < $1.span.to }
     for index in operationResults.borrowed.indices(where: { isRequest($0.operation) }) {
       let key = TargetKey(operationResults[index].operation)
@@ -145,6 +147,23 @@ package struct UnfinishedRequests {
       default: return done.contains(id) ? over : finding
       }
     }
+  }
+
+  /// The ids of the later requests on which the judgement of an operation rests.
+  ///
+  /// A live run must keep them as long as the operation, or what they excuse would become a task.
+  /// - Complexity: O(results)
+  func context(of operation: Operation) -> [Int] {
+    guard let span = operation.span else { return [] }
+    let latest = last[TargetKey(operation)].map { results[$0].operation.id }
+    let click = firstClick(on: operation.service, after: span.to)
+    let deregistration = results.borrowed.first {
+      $0.operation.via == .grpc && $0.operation.service == operation.service
+        && $0.operation.opener.at >= span.from
+        && operation.isAbout($0.operation.client, clusterState.names)
+    }
+    let single = operation.kind.hides ? [latest, click, deregistration?.operation.id] : [latest]
+    return single.compactMap(\.self) + possibleOnlines[operation.id, default: []]
   }
 
   /// True if a deregistered client registered again, or may have after a restart that the access logs do not cover.
@@ -389,9 +408,13 @@ package struct UnfinishedRequests {
 
   /// Whether somebody made a click after `moment` that may have been about `service`.
   private func isClicked(_ service: ServiceID, after moment: Instant) -> Bool {
-    hidden[hidden.partitioningIndex { $0.span.to > moment }...].contains {
+    firstClick(on: service, after: moment) != nil
+  }
+
+  private func firstClick(on service: ServiceID, after moment: Instant) -> Int? {
+    hidden[hidden.partitioningIndex { $0.span.to > moment }...].first {
       $0.service.isNone || $0.service == service
-    }
+    }?.id
   }
 
   /// The reason why the instance is still listed, and when it reappeared, if it did.
@@ -437,9 +460,12 @@ package struct UnfinishedRequests {
   /// With fewer writes, all are kept as uncertain, since the unexplained one cannot be identified.
   private mutating func explainReturns() {
     let returns = open.filter { $0.reason == .undone }.map(\.since).sorted()
-    open = open.compactMap { one in
+    for one in open where one.reason == .undone {
+      possibleOnlines[one.operation] = writes(before: one)
+    }
+    open = open.compactMap { [possibleOnlines] one in
       guard one.reason == .undone else { return one }
-      let writes = writes(before: one)
+      let writes = possibleOnlines[one.operation, default: []].count
       let together =
         returns.partitioningIndex { $0 > one.since + Tolerance.listAfterWrite }
         - returns.partitioningIndex { $0 >= one.since - Tolerance.listAfterWrite }
@@ -449,24 +475,24 @@ package struct UnfinishedRequests {
     }
   }
 
-  /// Number of requests that may have put an instance online just before it reappeared.
+  /// The ids of the requests that may have put an instance online just before it reappeared.
   ///
-  /// Counts unidentified clicks, and onlines on the same host, which list sizes cannot distinguish.
-  private func writes(before one: UnresolvedIssue) -> Int {
+  /// These are unidentified clicks, and onlines on the same host, which list sizes cannot distinguish.
+  private func writes(before one: UnresolvedIssue) -> [Int] {
     let time = (one.since - UnresolvedIssues.settling)...(one.since + Tolerance.sameMoment)
     let clicks = hidden[hidden.partitioningIndex { $0.span.to >= time.lowerBound }...]
       .prefix { $0.span.to <= time.upperBound + UnresolvedIssues.settling }
-      .count {
+      .filter {
         $0.span.from <= time.upperBound
           && ($0.service.isNone || $0.service == one.subject.service)
       }
     let names = clusterState.names
     let host = names.ip(one.subject.instance)
-    return clicks
-      + clusterState.operations.of(one.subject.service).count { other in
-        guard other.kind == .online, other.status < 400, let span = other.span else { return false }
-        return time.overlaps(span.from...span.to) && names.ip(other.instance) == host
-      }
+    let onlines = clusterState.operations.of(one.subject.service).filter { other in
+      guard other.kind == .online, other.status < 400, let span = other.span else { return false }
+      return time.overlaps(span.from...span.to) && names.ip(other.instance) == host
+    }
+    return clicks.map(\.id) + onlines.map(\.id)
   }
 
   /// An issue for an offline instance that an unrelated update put online, perhaps by accident.

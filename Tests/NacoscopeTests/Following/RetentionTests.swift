@@ -44,12 +44,27 @@ struct RetentionTests {
     }
   }
 
-  /// Follows a fixture and then four hours in which the nodes only show that they are running.
+  private static let disconnect = (
+    log: "naming-server.log",
+    message: "Client connection 1_10.9.9.9_1 disconnect, remove instances and subscribers"
+  )
+
+  /// Follows a fixture and then four hours in which the nodes only repeat a `routine` message.
   private func follow(
-    _ name: String, retentionMs: Int64, finalAfterMs: Int64 = Self.hour, restarts: Bool = false
+    _ name: String, retentionMs: Int64, finalAfterMs: Int64 = Self.hour, restarts: Bool = false,
+    routine: (log: String, message: String) = Self.disconnect,
+    editing edit: ((String) -> String)? = nil
   ) throws -> Follower {
     let logs = try FixtureReplayer(name)
     defer { logs.remove() }
+    if let edit {
+      for path in try FileManager.default.subpathsOfDirectory(atPath: logs.plain.path)
+      where path.hasSuffix(".log") {
+        let file = logs.plain.appendingPathComponent(path)
+        try Data(edit(String(decoding: try Data(contentsOf: file), as: UTF8.self)).utf8).write(
+          to: file)
+      }
+    }
     var plan = RunOptions()
     (plan.retentionMs, plan.finalAfterMs) = (retentionMs, finalAfterMs)
     plan.sources = [SourceArgument(node: nil, path: logs.plain.path)]
@@ -61,10 +76,10 @@ struct RetentionTests {
       // The first line is older than the wait, so that the logs do not count as silent.
       let lines = [elapsed - 13_000, elapsed].map {
         TimeFormatter.dateAndTime(end + $0, offsetMinutes: minutes).replacing(".", with: ",")
-          + " INFO Client connection 1_10.9.9.9_1 disconnect, remove instances and subscribers\n\n"
+          + " INFO \(routine.message)\n\n"
       }
       for (index, node) in logs.nodes.filter({ $0.hasPrefix("node") }).enumerated() {
-        let log = logs.plain.appendingPathComponent("\(node)/naming-server.log")
+        let log = logs.plain.appendingPathComponent("\(node)/\(routine.log)")
         // Small logs are skipped only as whole files. The nodes take turns, as equal files count as copies.
         if restarts, elapsed == Self.hour + Int64(index) * Self.hour / 4 {
           try FileManager.default.moveItem(at: log, to: log.appendingPathExtension("1"))
@@ -172,6 +187,35 @@ struct RetentionTests {
     #expect(tasks(of: report) == tasks(of: expected) && report.tasks.isEmpty == skips)
     let (messages, expectedMessages) = (restarted.messages, continued.messages)
     #expect(messages == expectedMessages)
+  }
+
+  /// Ends a log of `healthy-2.3.2` after its online, which becomes one of two clicks that nothing identifies.
+  private static func withUnidentifiedOnline(_ log: String) -> String {
+    let lines = log.split(separator: "\n").prefix { !$0.contains(#/06:21:[45]\d|06:22:\d\d/#) }
+    return lines.map { line in
+      let named = line.replacing(
+        #"?&accessToken= HTTP/1.1" 200 2 29"#,
+        with: #"?serviceName=orders&ip=10.0.1.21&port=8080&enabled=false HTTP/1.1" 200 2 29"#)
+      return String(repeating: "\(named)\n", count: line.contains("200 2 13 Mozilla") ? 2 : 1)
+    }.joined()
+  }
+
+  @Test("a return that a click may explain stays a notice when the click is old")
+  func keepsWhatExcuses() throws {
+    let push = (
+      log: "naming-push.log",
+      message: """
+      [PUSH-SUCC] 3ms, all delay time 538ms, SLA 538ms, Service{namespace='public', \
+      group='DEFAULT_GROUP', name='orders', ephemeral=true, revision=3}, originalSize=1, \
+      DataSize=1, target=10.77.0.104
+      """
+    )
+    let follower = try follow(
+      "healthy-2.3.2", retentionMs: Self.hour, routine: push, editing: Self.withUnidentifiedOnline)
+    let (report, messages) = (follower.whole, follower.messages)
+    #expect(report.isRolling && report.tasks.isEmpty)
+    #expect(report.findings.filter { $0.rule == "undone-by-peer" }.map(\.severity) == [.notice])
+    #expect(!messages.contains { $0.contains("CRITICAL") })
   }
 
   @Test("an instance that a node still lists stays a task, with its operation and evidence")
