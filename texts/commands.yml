@@ -23,6 +23,7 @@ RunWords:
     en: '{node} error {pattern} ×{records}: {disposition}, by rule {rule}'
     zh: '{node} 错误 {pattern} ×{records}：{disposition}，依据规则 {rule}'
   notRead: {en: 'not read: {file}, {code}, {bytes} bytes', zh: '未读取：{file}：{reason}'}
+  stdoutFailed: {en: 'stdout cannot be written: {reason}', zh: '无法写入标准输出：{reason}'}
   stoppedEarly: {en: 'stopped before all logs were read, so no report was written', zh: '在读完已有日志之前被停止：未写出报告'}
   noEvent: {en: 'no event matches ''{words}''', zh: '没有符合 ''{words}'' 的事件'}
   routine:
@@ -111,6 +112,7 @@ FetchWords:
   awaitsPath: {en: '{problem.en} (retrying)', zh: '{problem.zh}（正在重试）'}
   catchingUp: {en: 'its logs are still being copied', zh: '其日志仍在复制中'}
   reconnected: {en: 'connected again after {seconds} s', zh: '已在 {seconds} 秒后重新连接'}
+  logsVanished: {en: 'its log files are gone', zh: '其日志文件已消失'}
   podGone: {en: 'the pod no longer exists', zh: '该 Pod 已不存在'}
   lostAdvice:
     en: 'Check that {address} can be reached. Until then, problems on this node can go unnoticed.'

@@ -16,6 +16,7 @@ enum RunWords {
   static func `logRead`(node: some CustomStringConvertible, log: some CustomStringConvertible, files: some CustomStringConvertible, bytes: some CustomStringConvertible, records: some CustomStringConvertible, matched: some CustomStringConvertible, known: some CustomStringConvertible, unmatched: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) \(log): \(files) files, \(bytes) bytes, \(records) records, \(matched) matched, \(known) known, \(unmatched) unmatched", "\(node) \(log)：\(files) 个文件，\(bytes) 字节，\(records) 条记录，\(matched) 条匹配，\(known) 条已知，\(unmatched) 条未识别") }
   static func `errorDecision`(node: some CustomStringConvertible, pattern: some CustomStringConvertible, records: some CustomStringConvertible, disposition: some CustomStringConvertible, rule: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) error \(pattern) ×\(records): \(disposition), by rule \(rule)", "\(node) 错误 \(pattern) ×\(records)：\(disposition)，依据规则 \(rule)") }
   static func `notRead`(file: some CustomStringConvertible, code: some CustomStringConvertible, bytes: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("not read: \(file), \(code), \(bytes) bytes", "未读取：\(file)：\(reason)") }
+  static func `stdoutFailed`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("stdout cannot be written: \(reason)", "无法写入标准输出：\(reason)") }
   static var `stoppedEarly`: Bilingual { Bilingual("stopped before all logs were read, so no report was written", "在读完已有日志之前被停止：未写出报告") }
   static func `noEvent`(words: some CustomStringConvertible) -> Bilingual { Bilingual("no event matches '\(words)'", "没有符合 '\(words)' 的事件") }
   static func `routine`(beats: some CustomStringConvertible, reads: some CustomStringConvertible, requests: some CustomStringConvertible) -> Bilingual { Bilingual("not exported: \(beats) heartbeats, \(reads) list reads, \(requests) routine requests between nodes; add --routine to export them", "未写出：\(beats) 次心跳、\(reads) 次列表读取、\(requests) 次服务端之间的例行请求；--routine 会一并写出") }
@@ -78,6 +79,7 @@ enum FetchWords {
   static func `awaitsPath`(problem: Bilingual) -> Bilingual { Bilingual("\(problem.en) (retrying)", "\(problem.zh)（正在重试）") }
   static var `catchingUp`: Bilingual { Bilingual("its logs are still being copied", "其日志仍在复制中") }
   static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
+  static var `logsVanished`: Bilingual { Bilingual("its log files are gone", "其日志文件已消失") }
   static var `podGone`: Bilingual { Bilingual("the pod no longer exists", "该 Pod 已不存在") }
   static func `lostAdvice`(address: some CustomStringConvertible) -> Bilingual { Bilingual("Check that \(address) can be reached. Until then, problems on this node can go unnoticed.", "请检查能否访问 \(address)。在此之前，该节点上的问题可能不会被发现。") }
   static func `noPlace`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("no temporary file can be made (\(reason)); set TMPDIR", "无法创建临时文件（\(reason)）；请设置 TMPDIR") }

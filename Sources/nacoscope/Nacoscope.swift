@@ -230,6 +230,8 @@ struct FollowSession {
   var reportChange: (FindingFeed.Message) -> Bool
   /// Prints a message for people and sends it to the chats; returns false like `reportChange`.
   var announce: (FollowMessage) -> Bool = { _ in true }
+  /// Prints a line that no receiver gets, if stdout is ready.
+  var printLine: (String) -> Void = { _ in }
   /// Rewrites the `-o` files with the current report.
   var publish: (Facts) -> Void
   /// Whether the run should stop, because a signal arrived or stdout was closed.

@@ -133,6 +133,15 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     return set.attached.keys.reduce(0) { $0 + builder.written(by: name, in: $1) }
   }
 
+  /// Whether the last poll found a file of the stream; one that is shared by several pods or hosts counts for each.
+  package func hasFiles(_ source: SourceID) -> Bool {
+    let (key, hasOwn) = (sets[Int(source.rawValue)].key, sets[Int(source.rawValue)].hasFiles)
+    return hasOwn
+      || sets.contains {
+        $0.hasFiles && $0.key.directory == key.directory && $0.key.name == key.name
+      }
+  }
+
   /// Returns the stream's latest modification time at the last poll, in epoch ms, or nil if it has no files.
   package func lastWrite(_ source: SourceID) -> Int64? { sets[Int(source.rawValue)].lastWrite }
 

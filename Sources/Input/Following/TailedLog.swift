@@ -26,6 +26,8 @@ struct TailedLog {
   ///
   /// Computing it on each read took a third of the time of following logs with 500 rotated files.
   var lastWrite: Int64?
+  /// Whether the last listing had a file of this log, even an empty one.
+  var hasFiles = false
   /// The date of lines that have only a time of day, as midnight in ms; nil if such lines are not read.
   var undatedDay: Int64?
   var nextNumber = 0
@@ -121,6 +123,7 @@ struct TailedLog {
   /// `isFinal` is false: a rotation may be under way, and listing again will show where it went.
   /// - Complexity: O(files), and two short reads of each file that is being read or was touched
   mutating func update(_ found: [DiscoveredFile], isFinal: Bool) -> Bool {
+    hasFiles = !found.isEmpty
     var matches: [ContentMatch] = []
     var unknown: [DiscoveredFile] = []
     for file in found where file.status.size > 0 {

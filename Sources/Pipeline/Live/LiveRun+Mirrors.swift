@@ -8,16 +8,19 @@ extension LiveRun {
   ///
   /// After a change of `isConnected`, the next poll must check all files. `isLast` ends the waiting for lost sources.
   package mutating func updateMirrors(_ states: [MirrorState], now: Int64, isLast: Bool = false) {
-    if mirrors.update(states, now: now, mayHold: !isLast) {
-      let former = hasCaughtUp ? clock : formerClock
-      restart()
-      formerClock = former
-    }
+    if mirrors.update(states, now: now, mayHold: !isLast) { restartAfterGap() }
     markDisconnectedNodes()
   }
 
+  /// Reads all logs again, because a timeline cannot go back to the lines of a source that it went on without.
+  mutating func restartAfterGap() {
+    let former = hasCaughtUp ? clock : formerClock
+    restart()
+    formerClock = former
+  }
+
   /// The earliest time (UTC, ms) from which the analysis lacks a source; `Int64.min` if it lacks all of one.
-  package var gapStart: Int64? { mirrors.gaps.values.min() }
+  package var gapStart: Int64? { (Array(mirrors.gaps.values) + vanishedGaps.values).min() }
 
   /// The errors of remote sources without logs, which are reported at once because the address is probably wrong.
   var emptyMirrors: [InputError] {

@@ -199,7 +199,8 @@ extension LiveRun {
   private func alarmHash(standing: [Finding]) -> Int {
     let cluster = analyzer.clusterState
     let signs = cluster.observations.revision &+ cluster.listingRevision
-    let gaps = (plan.pods?.outages.hashValue ?? 0) &+ mirrors.gaps.hashValue
+    let gaps =
+      (plan.pods?.outages.hashValue ?? 0) &+ mirrors.gaps.hashValue &+ vanishedGaps.hashValue
     return standing.reduce(signs &+ gaps) { hash, finding in
       let harm = finding.instances.count + finding.emptyServices.count
       return finding.severity >= .warning || harm > 0 ? hash &+ finding.fingerprint &+ harm : hash

@@ -60,6 +60,7 @@ package struct LiveRun: ~Copyable {
   /// The monotonic time in ms at which records began to be late.
   var lateSince: Int64?
   var mirrors = MirrorProgress()
+  var vanished: [String: VanishedNode] = [:]
   var schedule = ForgetSchedule()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
@@ -202,8 +203,9 @@ package struct LiveRun: ~Copyable {
     let isConfigured = follow.confFiles.contains { node, files in
       !files.isEmpty && !configured.contains(node)
     }
-    if mayBeginAnew, isOtherwise || isConfigured || follow.hasSplitStream || comesLate {
-      restart()
+    let isBack = updateVanishedNodes(moment)
+    if mayBeginAnew, isOtherwise || isConfigured || follow.hasSplitStream || comesLate || isBack {
+      if isBack { restartAfterGap() } else { restart() }
       _ = poll(moment, isLast: isLast, mayRestart: false, isPressed: isPressed)
       return true
     }
@@ -211,6 +213,7 @@ package struct LiveRun: ~Copyable {
     let work = grown.map { Int($0.rawValue) }
       .filter { sources[$0].isRead && !sources[$0].run.node.isNone }
     let hasRead = read(work, moment, isPressed)
+    if isLast { markVanishedNodes(now: now, isLast: true) }
     if mayBeginAnew, !isLast, !awaitsStepBack(now: now),
       analyzer.timeline.newClockStep == nil,
       lateness.increaseIfNeeded(analyzer.late, wait: wait, now: now)
@@ -227,18 +230,19 @@ package struct LiveRun: ~Copyable {
     let (marked, lateness, mirrors, reached) = (
       checkpointReport, lateness, mirrors, formerlyReached
     )
-    let (schedule, retained) = (schedule, retainedBegins)
+    let (schedule, retained, vanished) = (schedule, retainedBegins, vanished)
     if let retained {
       plan.resumed = retained
       rememberZones()
     }
     self = LiveRun(
       plan, newPatterns ?? patterns, mark: checkpoint, begins: retained ?? begins,
-      nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
+      nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node) + vanished.keys)
     self.checkpointReport = marked
     self.lateness = lateness
     self.mirrors = mirrors
     self.schedule = schedule
+    self.vanished = vanished
     formerlyReached = reached
     markDisconnectedNodes()
   }
@@ -276,6 +280,7 @@ package struct LiveRun: ~Copyable {
   /// Reads the grown sources, analyses the ready events, and returns whether there was anything to read.
   private mutating func read(_ grown: [Int], _ moment: PollTime, _ isPressed: () -> Bool) -> Bool {
     unread.formUnion(grown.filter { !awaitsMirror($0) })
+    markVanishedNodes(now: moment.now)
     let hasWork = !unread.isEmpty
     if hasCaughtUp, hasWork { saveCheckpoint() }
     readAll(moment, isPressed)
@@ -344,7 +349,7 @@ package struct LiveRun: ~Copyable {
       markLostStreams()
       // Sources that are still being read may have older records.
       if let earliest = unread.map({ utc($0) }).min() {
-        let limit = min(earliest, heldBack, maxWatermark(moment), mirrors.watermark)
+        let limit = min(earliest, heldBack, maxWatermark(moment), watermark)
         flushEvents(until: limit == Int64.min ? nil : limit - wait)
       }
     }
@@ -459,7 +464,7 @@ package struct LiveRun: ~Copyable {
     {
       limit = min(limit, utc(index))
     }
-    limit = min(limit, mirrors.watermark)
+    limit = min(limit, watermark)
     let heldBack = heldBack
     return min(limit, heldBack) == Int64.min ? nil : min(limit - wait, heldBack)
   }

@@ -119,37 +119,32 @@ enum FollowCommand {
     var knownWarnings = KnownIssueWarnings(options: options)
     let alarm = try FollowAlerts(options, processEnvironment)
     let dates = DateLines(options, processEnvironment)
-    var isClosed = false
-    func offer(_ text: String) -> Bool {
-      let delivery = processEnvironment.offer(Array(text.utf8))
-      if delivery == .closed { isClosed = true }
-      return delivery == .delivered
-    }
+    let output = FollowOutput(options, processEnvironment)
     let session = FollowSession(
       reportChange: { one in
         guard
           !options.writesJSONLines
-            || offer(writing.rendering.line(one))
+            || output.offer(writing.rendering.line(one))
         else { return false }
         alarm?.enqueue(one, writing.rendering)
         return true
       },
       announce: { message in
         if !options.writesJSONLines { dates?.print(message.day) }
-        guard options.writesJSONLines || offer(message.text(writing.rendering.options(for: nil)))
+        guard
+          options.writesJSONLines || output.offer(message.text(writing.rendering.options(for: nil)))
         else { return false }
         alarm?.enqueue(message, writing.rendering.options)
         return true
       },
+      printLine: { _ = output.offer($0) },
       publish: { report in
         var report = report
         options.cluster?.complete(&report)
         knownWarnings.warn(report, isLast: false, processEnvironment)
         _ = writing.write(Diagnosis(report), toStandardOutput: false, isKept: true)
       },
-      shouldStop: {
-        processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed()
-      },
+      shouldStop: { processEnvironment.signal() != 0 || output.endsRun },
       shouldReload: processEnvironment.reloads, setReport: { writing.rendering.setReport($0) },
       alertConnection: { alarm?.enqueue(connection: $0, $1, writing.rendering) },
       dates: dates, alarm: alarm, known: known, processEnvironment: processEnvironment)
@@ -171,7 +166,7 @@ enum FollowCommand {
     case SIGINT, SIGHUP: return .interrupted
     // SIGTERM is the normal way to stop a service.
     case SIGTERM: return .finished
-    default: return complete ? ExitStatus(of: diagnosis, options) : .incomplete
+    default: return complete && !output.hasFailed ? ExitStatus(of: diagnosis, options) : .incomplete
     }
   }
 }

@@ -72,10 +72,7 @@ struct ConnectionReporter {
       let problem = connection.problem(in: report)
       state = connection.lacksPath ? FetchWords.awaitsPath(problem: problem) : problem
       texts.advice = [Message(FetchWords.lostAdvice(address: connection.address))]
-    } else if all.contains(where: { $0.address == connection.address })
-      || RemoteSource(connection.address)?.podListCommand != nil
-      || NacosAddress.hasScheme(connection.node)
-    {
+    } else if all.contains(where: { $0.address == connection.address }) || !connection.canLeave {
       state = FetchWords.reconnected(seconds: max(1, (wall - connection.since) / 1_000))
     } else {
       state = NacosAddress.hasScheme(connection.address) ? APIWords.memberLeft : FetchWords.podGone
@@ -86,6 +83,14 @@ struct ConnectionReporter {
     texts.title = [name.message, state.message].joined(separator: Bilingual(": ", "："))
     texts.text = texts.title
     return (finding, texts)
+  }
+}
+
+extension NodeConnection {
+  /// True for a pod or a member, which can cease to exist; what the user has named is lost until it is back.
+  fileprivate var canLeave: Bool {
+    if NacosAddress.hasScheme(address) { return !NacosAddress.hasScheme(node) }
+    return RemoteSource(address).map { $0.podListCommand == nil } ?? false
   }
 }
 

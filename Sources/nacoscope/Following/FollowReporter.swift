@@ -100,8 +100,7 @@ struct FollowReporter {
       let counts = (feed?.skipPast(diagnosis, at: moment) ?? []).sorted(by: >).grouped { $0 }
         .map { "\($0.count) \(redactor($0[0].message.text(in: language)))" }
       guard !counts.isEmpty else { return }
-      let line = language.pick(RunWords.problemsOver(counts: Language.list(counts)))
-      _ = session.processEnvironment.offer(Array(line.utf8))
+      session.printLine(language.pick(RunWords.problemsOver(counts: Language.list(counts))))
     }
   }
 

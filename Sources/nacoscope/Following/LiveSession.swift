@@ -8,7 +8,7 @@ import Outputs
 // remote source into a private directory, which `LogFollower` tails like any other. `MirrorProgress` keeps the
 // watermark behind the oldest copy. After 10 s without a connection the run goes on: `ClusterState.disconnectedSince`
 // marks the node, and `Analyzer` freezes the findings that its lines opened. A timeline cannot go back, so the run
-// restarts when the node's backlog is complete.
+// restarts when the node's backlog is complete. The same happens if the local files of a node vanish and return.
 
 /// Feeds a live run from its sources, for `follow`, `status --timeout` and `status --watch`.
 ///
@@ -22,15 +22,16 @@ final class LiveSession {
   private(set) var lastGrowth = MonotonicClock.milliseconds
 
   /// The nodes whose logs do not arrive.
-  var disconnected: [NodeConnection] { lostMirrors + lostStreams }
+  var disconnected: [NodeConnection] { lostMirrors + lostLocally }
   /// Asks the members of a `nacos://` source.
   var monitor: RegistryMonitor? { answers?.monitor }
-  var connections: [NodeConnection] { (mirrors?.connections ?? []) + lostStreams }
+  var connections: [NodeConnection] { (mirrors?.connections ?? []) + lostLocally }
 
   /// The disconnected remote nodes; each keeps the time of the loss until its backlog is copied.
   private var lostMirrors: [NodeConnection] = []
   private let mirrors: RemoteMirrors?
   private let answers: AnswerMerge?
+  private let language: Language
   private var mirrorStates: [MirrorState] = []
   private var watcher = DirectoryWatcher()
   private var change = DirectoryWatcher.WaitResult.other
@@ -66,6 +67,7 @@ final class LiveSession {
   ) {
     var plan = plan
     mirrors = options.mirrors
+    language = processEnvironment.language
     answers = AnswerMerge(&plan, options, processEnvironment, state: differences)
     run = LiveRun(plan, patterns, mark: mark)
     monitor?.loggedNamespaces = { [unowned self] in run.namespaces }
@@ -178,11 +180,15 @@ final class LiveSession {
 
   // MARK: remote sources
 
-  private var lostStreams: [NodeConnection] {
-    run.nodesOfLostStreams.map {
+  /// The nodes whose stream has ended, or whose files have vanished.
+  private var lostLocally: [NodeConnection] {
+    func lost(_ node: String, _ source: String, since: Int64, _ reason: String?) -> NodeConnection {
       NodeConnection(
-        node: $0.node, address: "\($0.node)=\($0.source)", state: .lost, since: $0.since)
+        node: node, address: "\(node)=\(source)", state: .lost, since: since, reason: reason)
     }
+    let reason = language.pick(FetchWords.logsVanished)
+    return run.nodesOfLostStreams.map { lost($0.node, $0.source, since: $0.since, nil) }
+      + run.vanishedNodes.map { lost($0.node, $0.directory, since: $0.since, reason) }
   }
 
   private var isCopying: Bool { connections.contains { $0.state == .catchingUp } }

@@ -9,14 +9,20 @@ enum StandardOutput {
   /// Returns false if the pipe or terminal is closed; the run then ends normally. Any other failure, such as a full
   /// disk, exits with a message, since the result would be lost.
   static func write(_ bytes: [UInt8]) -> Bool {
+    let result = attempt(bytes)
+    guard case .failed(let reason) = result else { return result == .delivered }
+    let message = "error: stdout cannot be written: \(reason)\n"
+    try? SystemCalls.write(STDERR_FILENO, Array(message.utf8))
+    exitProcess(.incomplete)
+  }
+
+  private static func attempt(_ bytes: [UInt8]) -> ProcessEnvironment.WriteResult {
     do throws(SystemError) {
       try SystemCalls.write(STDOUT_FILENO, bytes)
-      return true
+      return .delivered
     } catch {
-      if meansClosed(error.number, on: STDOUT_FILENO) { return false }
-      let message = "error: stdout cannot be written: \(SystemCalls.message(error.number))\n"
-      try? SystemCalls.write(STDERR_FILENO, Array(message.utf8))
-      exitProcess(.incomplete)
+      return meansClosed(error.number, on: STDOUT_FILENO)
+        ? .closed : .failed(reason: SystemCalls.message(error.number))
     }
   }
 
@@ -51,7 +57,8 @@ enum StandardOutput {
         if isFirst || SignalHandling.signal != 0 { return .later }
         continue
       }
-      guard write(Array(rest.prefix(atomicWriteBytes))) else { return .closed }
+      let result = attempt(Array(rest.prefix(atomicWriteBytes)))
+      guard result == .delivered else { return result }
       rest = rest.dropFirst(atomicWriteBytes)
     }
     return .delivered

@@ -77,13 +77,15 @@ struct ProcessEnvironment: Sendable {
   }
 
   /// The result of a non-blocking write to stdout.
-  enum WriteResult: Sendable {
+  enum WriteResult: Equatable, Sendable {
     case delivered
     /// Nothing could be written, or only a part, because the program that reads stdout has not consumed the earlier
     /// output yet.
     case later
     /// The reader has closed stdout.
     case closed
+    /// The write gave an error, as on a full disk.
+    case failed(reason: String)
   }
 
   /// Makes SIGHUP request a reload (see `reloads`) instead of ending the process.
