@@ -8,10 +8,14 @@ extension RuleTexts {
     switch rule {
     case .clockSkew: RuleTexts(
 summary: Bilingual("The clock of a node is ahead or behind", "节点的时钟偏快或偏慢"),
-variants: [""],
+variants: ["", "old"],
 words: ["": RuleWords(
 title: Bilingual("The clock of {affected} is {apart} {ahead|ahead|behind}", "{affected} 的时钟{ahead|快|慢} {apart}"),
 text: Bilingual("The clock of {affected} is {apart} {ahead|ahead of|behind} the clock of the reference node. {pairs} pairs of lines show a difference between {low} and {high} ms. All times in this report are corrected; the original times are shown beside them.", "{affected} 的时钟比参考节点{ahead|快|慢} {apart}。{pairs} 对日志表明差值在 {low} 至 {high} 毫秒之间。本报告的时间均已修正，日志中的原始时间并列显示。"),
+advice: [Bilingual("Synchronise the clocks (NTP, chrony).", "请同步各节点的时钟（NTP、chrony）。")]),
+"old": RuleWords(
+title: Bilingual("For a time, the clock of {affected} was {apart} {ahead|ahead|behind}", "{affected} 的时钟曾一度{ahead|快|慢} {apart}"),
+text: Bilingual("{pairs} pairs of lines show that the clock of {affected} differed from that of the reference node by between {low} and {high} ms. Its times of that period are corrected in this report; the original times are shown beside them.", "{pairs} 对日志表明，{affected} 的时钟与参考节点曾相差 {low} 至 {high} 毫秒。本报告已修正它在该时段的时间，日志中的原始时间并列显示。"),
 advice: [Bilingual("Synchronise the clocks (NTP, chrony).", "请同步各节点的时钟（NTP、chrony）。")]),],
 falsePositives: [
 Bilingual("All clocks are compared with the clock of one node. If that clock is wrong, the other nodes are reported.", "所有时钟都与同一个节点比较；若该节点的时钟有误，被列出的会是其他节点。"),],

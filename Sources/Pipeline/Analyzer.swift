@@ -332,7 +332,7 @@ final class Analyzer {
     // Free memory for the final evaluation of the rules.
     timeline.forgetEvents()
     for node in clusterState.servers {
-      clusterState.setClock(node, timeline.latestClock(of: node))
+      clusterState.setClock(node, timeline.confirmedClock(of: node))
     }
     clusterState.nodeNames = timeline.names
     if let last = lastAt { clusterState.advance(to: last) }

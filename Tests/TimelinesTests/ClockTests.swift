@@ -393,6 +393,65 @@ struct ClockTests {
     #expect(bound.high - bound.low <= 60)
   }
 
+  @Test(
+    "1.x instances that were synced together and expire together move no clock",
+    arguments: [Int64(20_000), 0])
+  func expiries(addressKnownAt: Int64) {
+    var scene = TimelineScenario(nodes: 2)
+    scene.fixZones()
+    let distro = scene.source(1, .protocolDistro)
+    let (server, raft) = (scene.source(2, .namingServer), scene.source(2, .alipayJraft))
+    let (own, peer) = (scene.names.name("10.77.0.2:7848"), scene.names.name("10.77.0.2:8848"))
+    scene.add(raft, start + addressKnownAt, .raftPreVote) { $0.peer = own }
+    scene.add(distro, start, .nodeStarted)
+    for name in ["a", "b"] {
+      let service = scene.names.service(namespace: "", group: "", name: name)
+      for (kind, at) in [(EventKind.distroStart, Int64(5_000)), (.distroEnd, 5_045)] {
+        scene.add(distro, start + at, kind) {
+          ($0.service, $0.peer) = (service, peer)
+          if kind == .distroEnd { $0.flags = .ok }
+        }
+      }
+      scene.add(server, start + 5_020, .datumAdded) { $0.service = service }
+      scene.add(server, start + 45_020, .datumRemoved) { $0.service = service }
+    }
+    scene.sortSources()
+    #expect(scene.batch().events.allSatisfy { abs($0.written - $0.at) < 50 })
+  }
+
+  @Test("a receipt whose send began before the logs moves no clock")
+  func sendBeforeLogs() {
+    var scene = TimelineScenario(nodes: 2)
+    scene.fixZones()
+    for node in 1...2 { _ = scene.source(node, .protocolDistro) }
+    for at in [start, start + 7_400] {
+      scene.sync("10.0.0.1:8080#true", from: 0, to: 1, start: at, receive: at + 6, end: at + 9)
+    }
+    scene.sources[0].events[0].kind = .alive
+    #expect(scene.batch().events.allSatisfy { abs($0.written - $0.at) < 50 })
+  }
+
+  @Test("a correction stays known when its pairs are old, and when the clock is right again")
+  func neverSilently() throws {
+    var scene = ClockTests.cluster(skew: [0, 4_000], minutes: 2)
+    for source in 0...1 { scene.add(source, start + 1_200_000, .nodeStopping) }
+    let lapsed = scene.batch()
+    let last = try #require(lapsed.events.last { $0.node == NodeID(2) })
+    let bound = try #require(lapsed.timeline.latestClock(of: NodeID(2)))
+    #expect(lapsed.timeline.confirmedClock(of: NodeID(2)) == nil)
+    #expect(last.written - last.at == Int64(bound.applied) && abs(bound.applied - 4_000) <= 30)
+
+    scene.skew[2] = 0
+    for index in Int64(0)..<100 {
+      let at = start + 1_300_000 + index * 1_700
+      scene.sync(
+        "10.0.3.\(index):8080#true", from: 0, to: 1, start: at, receive: at + 3, end: at + 6)
+    }
+    let timeline = scene.batch().timeline
+    #expect(abs(try #require(timeline.latestClock(of: NodeID(2))).applied) <= 30)
+    #expect(abs(try #require(timeline.largestClock(of: NodeID(2))).bound.applied - 4_000) <= 30)
+  }
+
   @Test("pairs and held events are dropped: memory does not grow with the input")
   func memory() {
     let short = ClockTests.cluster(skew: [0, 100, 0], minutes: 14, gap: 900).batch()

@@ -11,6 +11,13 @@ clock-skew:
         zh: '{affected} 的时钟比参考节点{ahead|快|慢} {apart}。{pairs} 对日志表明差值在 {low} 至 {high} 毫秒之间。本报告的时间均已修正，日志中的原始时间并列显示。'
       advice:
         - {en: 'Synchronise the clocks (NTP, chrony).', zh: '请同步各节点的时钟（NTP、chrony）。'}
+    # It differed more than it does when the logs end.
+    old:
+      title: {en: 'For a time, the clock of {affected} was {apart} {ahead|ahead|behind}', zh: '{affected} 的时钟曾一度{ahead|快|慢} {apart}'}
+      text:
+        en: '{pairs} pairs of lines show that the clock of {affected} differed from that of the reference node by between {low} and {high} ms. Its times of that period are corrected in this report; the original times are shown beside them.'
+        zh: '{pairs} 对日志表明，{affected} 的时钟与参考节点曾相差 {low} 至 {high} 毫秒。本报告已修正它在该时段的时间，日志中的原始时间并列显示。'
+      advice: main
   measures:
     highMs: {en: 'upper bound', zh: '上限'}
     lowMs: {en: 'lower bound', zh: '下限'}

@@ -20,6 +20,11 @@ struct ClockCorrections: Sendable {
   /// The correction given with `--clock`, by node id.
   private var configured: ContiguousArray<Int32?>
 
+  /// The last bounds that each node had; their correction stays in use when no pairs follow.
+  private(set) var latest: [Int: ClockOffsetBounds] = [:]
+  /// The bounds of each node's largest correction, with the end of the last period that had it.
+  private(set) var largest: [Int: (bound: ClockOffsetBounds, until: Int64)] = [:]
+
   /// The time before which every timestamp has a correction period.
   private(set) var closedUntil = Int64.min
 
@@ -64,10 +69,17 @@ struct ClockCorrections: Sendable {
         part.floor = ClockCorrections.floor(after: before, at: from, applied: part.applied)
         if before.bound != part.bound { differs = true }
       }
+      if let bound = part.bound ?? latest[node] { record(bound, of: node, until: until) }
       piece.nodes.append(part)
     }
     if differs { pieces.append(piece) }
     closedUntil = until
+  }
+
+  private mutating func record(_ bound: ClockOffsetBounds, of node: Int, until: Int64) {
+    latest[node] = bound
+    guard bound.applied.magnitude >= largest[node]?.bound.applied.magnitude ?? 0 else { return }
+    largest[node] = (bound, until)
   }
 
   /// Returns the lowest corrected time allowed in a period that starts at `from`, so that time never goes backward.
@@ -87,6 +99,7 @@ struct ClockCorrections: Sendable {
       if pieces[i].nodes[node].bound == nil {
         pieces[i].nodes[node].bound = bound
         pieces[i].nodes[node].applied = Int64(bound.applied)
+        record(bound, of: node, until: end)
       }
       if isFirst {
         pieces[i].nodes[node].floor = from

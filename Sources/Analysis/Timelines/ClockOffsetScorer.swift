@@ -55,7 +55,7 @@ struct ClockOffsetScorer {
     _ pairing: borrowing RecordPairing, begins: ContiguousArray<Int64>,
     _ names: borrowing NodeAddressMap
   ) {
-    from = begins
+    from = ContiguousArray(zip(begins, pairing.lastUnstoredDatum).map { max($0, $1) })
     groupsOfPair = ContiguousArray(repeating: [], count: begins.count * begins.count)
     until = ContiguousArray(repeating: Int64.min, count: begins.count)
     sentUntil = until

@@ -116,10 +116,15 @@ struct ClockOffsetSolver: Sendable {
       let direct = edges.first {
         ($0.first == node && $0.second == reference) || ($0.first == reference && $0.second == node)
       }
-      result[node] = ClockOffsetBounds(
+      var bounds = ClockOffsetBounds(
         low: Int32(clamping: low), high: Int32(clamping: high),
         applied: Int32(clamping: (low + high) / 2),
         pairs: Int32(clamping: direct?.votes ?? votes(node)))
+      // Slow requests give bounds so wide that their middle is no evidence.
+      if !bounds.showsSkew, abs(Int64(bounds.applied)) > ClockOffsetVotes.maxSyncedOffsetMs {
+        bounds.applied = min(max(0, bounds.low), bounds.high)
+      }
+      result[node] = bounds
     }
     return result
   }
@@ -148,4 +153,11 @@ package struct ClockOffsetBounds: Sendable, Equatable {
     self.applied = applied
     self.pairs = pairs
   }
+
+  /// The smallest difference to report, in ms, beyond the uncertainty of the estimate.
+  private static let minSkewMs = OwnDuration.milliseconds(200)
+
+  /// The part of the difference that is certain, in ms; negative if the bounds include zero.
+  package var certainMs: Int64 { max(Int64(low), -Int64(high)) }
+  package var showsSkew: Bool { certainMs >= Self.minSkewMs }
 }

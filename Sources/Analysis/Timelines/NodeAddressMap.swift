@@ -101,6 +101,8 @@ package struct NodeAddressMap: Sendable {
     return named[name] ?? named[String(name.prefix { $0 != "." })]
   }
 
+  func hasAddress(_ node: NodeID) -> Bool { claimed[Int(node.rawValue)] }
+
   /// Returns a node's undisputed addresses as `host:port`, in order of discovery.
   package func addresses(of node: NodeID) -> [String] {
     claims.filter { $0.node == node && $0.disputed == Int64.max }.map { text($0.address) }

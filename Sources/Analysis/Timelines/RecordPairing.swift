@@ -98,11 +98,14 @@ struct RecordPairing: Sendable {
   var roundTrips = RoundTrips()
   /// The addresses to which 1.x nodes sync services, as the senders log them.
   private var servicePeers: ContiguousArray<NameID> = []
+  /// The time of each node's last datum that could not be stored as a receipt, because its address was not known yet.
+  private(set) var lastUnstoredDatum: ContiguousArray<Int64>
 
   init(slots: Int) {
     votes = ClockOffsetVotes(slots: slots)
     inMinute = ContiguousArray(repeating: 0, count: slots)
     firstPair = ContiguousArray(repeating: nil, count: slots)
+    lastUnstoredDatum = ContiguousArray(repeating: .min, count: slots)
   }
 
   /// Frees the stored sends, receipts and requests once no more matches can be found.
@@ -206,6 +209,7 @@ struct RecordPairing: Sendable {
 
   /// Records a 1.x `datum is changed` line as the receipt of a sync, which 2.x logs explicitly.
   mutating func datum(_ clue: TimelineClue, on node: NodeID, _ names: NodeAddressMap) {
+    if !names.hasAddress(node) { lastUnstoredDatum[Int(node.rawValue)] = clue.utc }
     for peer in servicePeers where names.learntNode(of: peer) == node {
       guard let key = RecordPairing.key(client: .none, service: clue.service, peer: peer) else {
         continue
@@ -302,8 +306,12 @@ struct RecordPairing: Sendable {
       var best:
         (edge: ClockOffsetVotes.NodePairClockOffset, account: ClockOffsetScorer.OffsetScore)?
       var equals = 0
+      let agreeing = ledger.score(
+        peaks[0].first, peaks[0].second, low: -ClockOffsetVotes.maxSyncedOffsetMs,
+        high: ClockOffsetVotes.maxSyncedOffsetMs)
       for peak in peaks {
         let account = ledger.score(peak.first, peak.second, low: peak.low, high: peak.high)
+        guard peak.isNear || canMoveClock(peak, account, against: agreeing) else { continue }
         guard let held = best else {
           best = (peak, account)
           continue
@@ -319,6 +327,21 @@ struct RecordPairing: Sendable {
       // If candidates tie, accept only an offset near zero.
       return equals == 0 || best.edge.isNear ? best.edge : nil
     }
+  }
+
+  /// Whether an offset is better supported than the assumption that the clocks agree, which has the score `agreeing`.
+  ///
+  /// A few matches can be chance: a key is sent again, and instances that registered together expire together.
+  private func canMoveClock(
+    _ peak: ClockOffsetVotes.NodePairClockOffset, _ score: ClockOffsetScorer.OffsetScore,
+    against agreeing: ClockOffsetScorer.OffsetScore
+  ) -> Bool {
+    if peak.votes >= Self.decisiveVotes || agreeing.balance < 0 { return true }
+    // Unless the logs overlap, nothing tests that assumption.
+    guard agreeing.explained == 0 else { return false }
+    let restsOnRequests = score.explained == 0
+    // 1.x logs a datum for any change, so that line does not prove a receipt.
+    return restsOnRequests || peak.votes > 1 && servicePeers.isEmpty
   }
 
   private static func isUnclear(_ peaks: [ClockOffsetVotes.NodePairClockOffset]) -> Bool {

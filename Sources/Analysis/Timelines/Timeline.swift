@@ -252,8 +252,19 @@ package struct Timeline: Sendable {
       Int(node.rawValue), piece: isApplication(node) ? max(deliveredPiece, 0) : deliveredPiece)
   }
 
-  package func latestClock(of node: NodeID) -> ClockOffsetBounds? {
+  /// Returns the bounds that the matched records of the last minutes give, or nil if there are none.
+  package func confirmedClock(of node: NodeID) -> ClockOffsetBounds? {
     corrections.bound(Int(node.rawValue), piece: corrections.newest)
+  }
+
+  /// Returns the bounds of the correction that a node's newest lines get, however long ago they were confirmed.
+  package func latestClock(of node: NodeID) -> ClockOffsetBounds? {
+    confirmedClock(of: node) ?? corrections.latest[Int(node.rawValue)]
+  }
+
+  /// Returns the bounds of the largest correction that a node's lines have got, and until when they got it.
+  package func largestClock(of node: NodeID) -> (bound: ClockOffsetBounds, until: Instant)? {
+    corrections.largest[Int(node.rawValue)].map { ($0, Instant($1) - Int64($0.applied)) }
   }
 
   /// The node whose clock is the reference; none until records of two nodes have been matched.

@@ -9,10 +9,8 @@ package struct LogQualityRules {
   let ended: Instant
   /// The nodes whose logs include a finished start.
   let started: Set<NodeID>
-  /// Smallest clock skew to report, in ms, beyond the uncertainty of the estimate.
-  private let minSkewMs = OwnDuration.milliseconds(200)
   /// Clock skew that is large enough to mislead readers of the logs and gets a warning, in ms.
-  private let warningSkewMs = Tolerance.sameMoment
+  private static let warningSkewMs = Tolerance.sameMoment
 
   /// A node's clock skew, time zones and logs at the end of the run.
   ///
@@ -43,18 +41,34 @@ package struct LogQualityRules {
 
   private func clocks() -> [Finding] {
     nodes.compactMap { node in
-      guard let clock = node.clock else { return nil }
-      // The whole interval must exceed the threshold, so that a skew that may be zero is not reported.
-      let off = max(Int64(clock.low), -Int64(clock.high))
-      guard off >= minSkewMs else { return nil }
-      return Finding(
-        rule: .clockSkew, severity: off >= warningSkewMs ? .warning : .notice, verdict: .proved,
-        began: began, ended: ended, affected: [node.node],
-        measured: [
-          .offMs: Int64(clock.applied), .lowMs: Int64(clock.low), .highMs: Int64(clock.high),
-          .pairs: Int64(clock.pairs),
-        ])
+      node.clock.flatMap { Self.finding(of: $0, on: node.node, began: began, ended: ended) }
     }
+  }
+
+  private static func finding(
+    of clock: ClockOffsetBounds, on node: NodeID, began: Instant, ended: Instant
+  ) -> Finding? {
+    guard clock.showsSkew else { return nil }
+    return Finding(
+      rule: .clockSkew, severity: clock.certainMs >= warningSkewMs ? .warning : .notice,
+      verdict: .proved,
+      began: began, ended: ended, affected: [node],
+      measured: [
+        .offMs: Int64(clock.applied), .lowMs: Int64(clock.low), .highMs: Int64(clock.high),
+        .pairs: Int64(clock.pairs),
+      ])
+  }
+
+  /// The finding about a correction that earlier lines got, if the `latest` one does not show that they were moved.
+  package static func finding(
+    ofFormer clock: ClockOffsetBounds, besides latest: ClockOffsetBounds, on node: NodeID,
+    began: Instant, ended: Instant
+  ) -> Finding? {
+    guard abs(Int64(clock.applied) - Int64(latest.applied)) >= warningSkewMs,
+      var former = finding(of: clock, on: node, began: began, ended: ended)
+    else { return nil }
+    (former.severity, former.variant, former.healed, former.key) = (.notice, .old, true, "former")
+    return former
   }
 
   /// Returns a node's clock offset unless its steps explain it: they put the clock right, or it is their error.

@@ -135,11 +135,26 @@ struct FactsCollector {
       )
     }
     let started = Set(servers.filter { analyzer.clusterState.state(of: $0).hasComeUp })
-    let findings = LogQualityRules.findings(nodes, began: first, ended: last, started: started)
+    let findings =
+      LogQualityRules.findings(nodes, began: first, ended: last, started: started)
+      + formerSkews(from: first, to: last)
     // A disconnected node may have created the log in the meantime.
     return findings.filter { finding in
       finding.rule != .logMissing
         || finding.affected.allSatisfy { analyzer.clusterState.disconnectedSince[$0] == nil }
+    }
+  }
+
+  /// The findings about clocks that were further off than they are now, other than by a step, which has its own.
+  private func formerSkews(from first: Instant, to last: Instant) -> [Finding] {
+    servers.compactMap { node in
+      guard analyzer.timeline.clockSteps(of: node).isEmpty,
+        let latest = analyzer.timeline.latestClock(of: node),
+        let (former, until) = analyzer.timeline.largestClock(of: node)
+      else { return nil }
+      return LogQualityRules.finding(
+        ofFormer: former, besides: latest, on: node, began: first,
+        ended: max(first, min(until, last)))
     }
   }
 

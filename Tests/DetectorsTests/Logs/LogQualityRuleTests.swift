@@ -52,6 +52,17 @@ struct LogQualityRuleTests {
     #expect(found.allSatisfy { $0.rule == .clockSkew && $0.affected == [NodeID(1)] })
   }
 
+  @Test(
+    "A correction that no longer applies is a notice that is over",
+    arguments: [(0, ["notice proved old"]), (3_900, [])] as [(Int32, [String])])
+  func former(latest: Int32, grades: [String]) {
+    let clocks = [4_000, latest].map { ClockOffsetBounds(low: $0, high: $0, applied: $0, pairs: 9) }
+    let found = LogQualityRules.finding(
+      ofFormer: clocks[0], besides: clocks[1], on: NodeID(1), began: Scenario.at(0),
+      ended: Scenario.at(100))
+    #expect([found?.grade].compactMap(\.self) == grades && found?.healed != false)
+  }
+
   @Test("An unknown clock skew is not reported")
   func unbounded() {
     let node = LogQualityRules.NodeLogSummary(
