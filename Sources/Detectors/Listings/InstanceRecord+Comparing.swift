@@ -41,6 +41,25 @@ extension InstanceRecord {
     }
   }
 
+  /// True if a 1.x node may have taken the instance offline while it was cut off, so that its peers cannot show it.
+  ///
+  /// Only a datum in its own naming-server.log has that state.
+  private func mayBeOfflineAlone(at time: Instant, on index: Int, _ history: ClusterHistory) -> Bool
+  {
+    let node = history.nodes[index].node
+    let state = history.cluster.state(of: node)
+    let mayBeV1 = state.isV1(at: time) || !state.hasV2Core
+    guard mayBeV1, stages[time].kind != .online else { return false }
+    let lastHeld = life?.holdings[index].all.last { $0.from <= time && $0.value.state == .held }?
+      .value
+    if lastHeld?.isEnabled == true, lastHeld?.line?.log == .namingServer { return false }
+    return history.problems.borrowed.contains { cut in
+      cut.blocksSync && cut.nodes.contains(node) && cut.lasts(at: time)
+        && !history.lives.knowledge.hasAllLines(
+          on: index, from: cut.began - cut.tolerance.detection, through: time)
+    }
+  }
+
   /// True if a node's list can be trusted at `time`: a line shows the instance, or none is lost since the removal.
   private func isShown(staleAt time: Instant, on index: Int, _ history: ClusterHistory) -> Bool {
     // The size of a list identifies no instance while the lines about the others are lost.
@@ -157,6 +176,9 @@ extension InstanceRecord {
       row.isCertain = false
     }
     if mechanism == .cameBack, history.lives.mayBeReplaced(key, at: from) { row.isCertain = false }
+    if mechanism == .droppedWhileAlive, mayBeOfflineAlone(at: from, on: index, history) {
+      row.isCertain = false
+    }
     if life?.twinTimes.contains(where: { $0.contains(settled) }) == true { row.isCertain = false }
     if mechanism == .oldConnection {
       row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
