@@ -1708,6 +1708,19 @@ WordingTrace:
   repeated: {en: '{count} × until {until}: {says}', zh: '至 {until} 共 {count} 次：{says}'}
   more: {en: '… {count} more', zh: '… 还有 {count} 条'}
 
+# An address that occurs only in the ids of gRPC connections.
+WordingConnection:
+  verdict: {en: 'No task found, but the listing of this address is unknown.', zh: '未发现待处理事项，但无法得知该地址是否在列表中。'}
+  connected: {en: '{host} was connected to {node} {end}.', zh: '{host} 曾连接到 {node}，{end}。'}
+  connectedSince: {en: '{host} was connected to {node} from {start} {end}.', zh: '{host} 自 {start} 起连接到 {node}，{end}。'}
+  until: {en: 'until {time}', zh: '直到 {time}'}
+  atLeastUntil: {en: 'until at least {time}', zh: '至少持续到 {time}'}
+  someNode: {en: 'a node', zh: '某个节点'}
+  earlier: {en: '--all shows {count} earlier {count|connection|connections}.', zh: '更早还有 {count} 个连接，加 --all 查看。'}
+  unknownListing:
+    en: 'No line names an instance at this address, so its listing is unknown. If it registered one, that is in older logs.'
+    zh: '日志中没有该地址上的实例，因此无法得知它是否在列表中。如果它注册过实例，记录在更早的日志里。'
+
 # Wrong listings.
 WordingHarm:
   stale: {en: 'Stale on {nodes} {time} ({period}): {why}.', zh: '残留在 {nodes} 上，{time}（{period}）：{why}。'}
@@ -1813,6 +1826,9 @@ enum WordingStage:
   reconnecting: {en: 'lost its connection at {time}', zh: '{time} 连接中断'}
   reconnected: {en: 'reconnected at {time}', zh: '{time} 重新连接'}
   vanished: {en: 'cut off by a fault at {time}', zh: '{time} 在故障中失联'}
+  lostNearFault:
+    en: 'gone at {time}, just before a fault (whether it stopped or was cut off is unknown)'
+    zh: '{time} 断开，随后发生故障（无法得知它是自行停止还是因故障失联）'
   deregistered: {en: 'deregistered at {time}', zh: '{time} 注销'}
   disconnected: {en: 'gone at {time} without deregistering', zh: '{time} 未注销即断开'}
   silent: {en: 'sent no heartbeats from {time}', zh: '{time} 起不再发送心跳'}

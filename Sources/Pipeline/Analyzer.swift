@@ -25,6 +25,8 @@ final class Analyzer {
   ///
   /// When it is set, events bypass the cluster state and the rules.
   var eventLog: EventLog?
+  /// Nil unless the user asks about an address.
+  var askedHost: HostConnections?
   private(set) var late = LateRecords()
   /// The time of the first event of `ClusterState.primaryNodes`; `lastAt` is that of their last.
   private(set) var firstAt: Instant?
@@ -215,6 +217,7 @@ final class Analyzer {
       clusterState.observeApplication(&event)
       detectors.observeApplication(event, clusterState)
     } else {
+      askedHost?.record(event, clusterState)
       clusterState.observe(&event)
       detectors.observe(event, clusterState)
     }

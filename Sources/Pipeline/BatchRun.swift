@@ -102,6 +102,9 @@ package struct BatchRun {
       ])
     }
     analyzer.eventLog = eventLog
+    if let word = plan.askedNames.last {
+      analyzer.askedHost = HostConnections(askedFor: word, analyzer.clusterState.names)
+    }
     if plan.stopsAtUntil, let until = plan.until, !until.isRelative {
       analyzer.cutoff = (until, plan.machineZone)
     }

@@ -35,5 +35,6 @@ package struct QuestionCoverage {
     let hasAllFiles = facts.inputProblems.isEmpty && facts.unreadMemberCount == 0
     isComplete =
       hasAllFiles && nodesWithoutAccessLog.isEmpty && facts.input.logs == .servers && !isTruncated
+      && facts.connectionsWithoutListing.isEmpty
   }
 }

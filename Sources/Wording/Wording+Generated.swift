@@ -1528,6 +1528,18 @@ package struct WordingTrace: MessageArgument, Hashable {
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… {count} more", "… 还有 {count} 条"), ["count": count.message])) }
 }
 
+package struct WordingConnection: MessageArgument, Hashable {
+  package let message: Message
+  package static var `verdict`: Self { Self(message: Message(generated: Bilingual("No task found, but the listing of this address is unknown.", "未发现待处理事项，但无法得知该地址是否在列表中。"))) }
+  package static func `connected`(end: any MessageArgument, host: any MessageArgument, node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{host} was connected to {node} {end}.", "{host} 曾连接到 {node}，{end}。"), ["end": end.message, "host": host.message, "node": node.message])) }
+  package static func `connectedSince`(end: any MessageArgument, host: any MessageArgument, node: any MessageArgument, start: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{host} was connected to {node} from {start} {end}.", "{host} 自 {start} 起连接到 {node}，{end}。"), ["end": end.message, "host": host.message, "node": node.message, "start": start.message])) }
+  package static func `until`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("until {time}", "直到 {time}"), ["time": time.message])) }
+  package static func `atLeastUntil`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("until at least {time}", "至少持续到 {time}"), ["time": time.message])) }
+  package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a node", "某个节点"))) }
+  package static func `earlier`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} earlier {count|connection|connections}.", "更早还有 {count} 个连接，加 --all 查看。"), ["count": count.message])) }
+  package static var `unknownListing`: Self { Self(message: Message(generated: Bilingual("No line names an instance at this address, so its listing is unknown. If it registered one, that is in older logs.", "日志中没有该地址上的实例，因此无法得知它是否在列表中。如果它注册过实例，记录在更早的日志里。"))) }
+}
+
 package struct WordingHarm: MessageArgument, Hashable {
   package let message: Message
   package static func `stale`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Stale on {nodes} {time} ({period}): {why}.", "残留在 {nodes} 上，{time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
@@ -1634,7 +1646,7 @@ extension WordingMechanism: MessageArgument {
   }
 }
 
-package enum WordingStage: String, CaseIterable, Sendable { case `running`, `registered`, `reconnecting`, `reconnected`, `vanished`, `deregistered`, `disconnected`, `silent`, `expired`, `offline`, `online`, `deleted`, `unresponsive`, `rejected` }
+package enum WordingStage: String, CaseIterable, Sendable { case `running`, `registered`, `reconnecting`, `reconnected`, `vanished`, `lostNearFault`, `deregistered`, `disconnected`, `silent`, `expired`, `offline`, `online`, `deleted`, `unresponsive`, `rejected` }
 
 extension WordingStage {
   package func message(time: any MessageArgument) -> Message {
@@ -1644,6 +1656,7 @@ extension WordingStage {
     case .`reconnecting`: return Message(generated: Bilingual("lost its connection at {time}", "{time} 连接中断"), ["time": time.message])
     case .`reconnected`: return Message(generated: Bilingual("reconnected at {time}", "{time} 重新连接"), ["time": time.message])
     case .`vanished`: return Message(generated: Bilingual("cut off by a fault at {time}", "{time} 在故障中失联"), ["time": time.message])
+    case .`lostNearFault`: return Message(generated: Bilingual("gone at {time}, just before a fault (whether it stopped or was cut off is unknown)", "{time} 断开，随后发生故障（无法得知它是自行停止还是因故障失联）"), ["time": time.message])
     case .`deregistered`: return Message(generated: Bilingual("deregistered at {time}", "{time} 注销"), ["time": time.message])
     case .`disconnected`: return Message(generated: Bilingual("gone at {time} without deregistering", "{time} 未注销即断开"), ["time": time.message])
     case .`silent`: return Message(generated: Bilingual("sent no heartbeats from {time}", "{time} 起不再发送心跳"), ["time": time.message])

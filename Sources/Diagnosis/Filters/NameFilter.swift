@@ -16,6 +16,7 @@ extension Facts {
     let writers = nodes.map(\.id) + applications
     return writers.contains(word) || findings.contains { $0.names.contains(word) }
       || !consumers(named: word).isEmpty || !subjects(named: word).isEmpty
+      || !connections(from: word).isEmpty
   }
 
   /// Up to three services, nodes or applications that a mistyped `word` may stand for, nearest first.

@@ -52,6 +52,8 @@ package struct Facts: Sendable {
   package var status: ClusterStatus?
   /// The numbers of instances, if metrics are written.
   package var instanceCounts: InstanceCounts?
+  /// The connections from the address that was asked about, oldest first.
+  package var connections: [HostConnection] = []
   /// The name that `about` narrowed the facts to.
   package var askedName: InputText?
   package var sync: [SyncStatistics] = []

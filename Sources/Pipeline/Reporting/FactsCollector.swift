@@ -77,6 +77,7 @@ struct FactsCollector {
     base.nodes = primary.map(node)
     base.applications = nodeNames[(primary.count + 1)...].map { InputText($0) }.sorted()
     base.sync = sync()
+    base.connections = connections()
     let unmatched = UnmatchedLines(primarySources.map { ($0.run.id, $0.run.node, $0.run.shapes) })
     base.unmatched = unmatched.rows
     base.harmless = lines { $0.isHarmless }

@@ -10,7 +10,26 @@ struct InstanceLives: SectionBuilder {
 
   var lines: [RichText] {
     guard let name = facts.askedName else { return [] }
-    return lives(named: name).filter { !$0.isEmpty } + presentStates(named: name)
+    return lives(named: name).filter { !$0.isEmpty } + presentStates(named: name) + connections
+  }
+
+  /// When and where an address was connected that occurs only in the ids of connections.
+  var connections: [RichText] {
+    let all = facts.connectionsWithoutListing
+    guard let ip = all.first?.ip else { return [] }
+    let lines = all.suffix(limit(maxNames)).map { connection -> RichText in
+      let node = connection.node.map { words($0) } ?? words(WordingConnection.someNode)
+      let last = clock.secondIfKnown(connection.lastSeen) ?? "–"
+      let end: WordingConnection =
+        connection.isClosed ? .until(time: last) : .atLeastUntil(time: last)
+      guard let start = clock.secondIfKnown(connection.madeAt) else {
+        return words(WordingConnection.connected(end: end, host: ip, node: node))
+      }
+      return words(WordingConnection.connectedSince(end: end, host: ip, node: node, start: start))
+    }
+    let earlier = all.count - lines.count
+    return (earlier > 0 ? [words(WordingConnection.earlier(count: earlier))] : []) + lines
+      + [words(WordingConnection.unknownListing)]
   }
 
   /// The histories of the instances that the user asked about.

@@ -58,6 +58,9 @@ extension ShortAnswerBuilder {
       let isFew = isAboutErrors && facts.inputProblems.isEmpty
       return verdict(.unknown, isFew ? WordingVerdict.noCertainFault : .incomplete)
     }
+    guard facts.connectionsWithoutListing.isEmpty else {
+      return verdict(.unknown, WordingConnection.verdict)
+    }
     let unseen = InstanceLives(wording).askedTimelines.flatMap(\.nodesNotShown)
     guard unseen.isEmpty else {
       return verdict(.unknown, WordingVerdict.notShown(nodes: wording.enumeration(unseen)))
@@ -67,7 +70,7 @@ extension ShortAnswerBuilder {
 
   /// How many incidents there were and whether they are over; nil if the input cannot show that.
   func incidentCount(after verdict: Verdict) -> WordingVerdict? {
-    guard isHistory else { return nil }
+    guard isHistory, facts.connectionsWithoutListing.isEmpty else { return nil }
     let count = wording.incidents.count
     guard count > 0 else {
       guard verdict.state != .well, facts.hiddenTaskCount == 0,

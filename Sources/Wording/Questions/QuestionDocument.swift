@@ -60,7 +60,7 @@ extension Wording {
 
   /// Sentences about the filters, and about what the input lacks.
   func caveats(_ coverage: QuestionCoverage) -> [RichText] {
-    var notes = ScopeNotes(self).sentences()
+    var notes = ScopeNotes(self).sentences() + InstanceLives(self).connections
     if coverage.servers.isEmpty { return notes + [words(WordingQuestion.noServerLog)] }
     if facts.unreadMemberCount > 0 {
       notes.append(words(WordingScope.unreadMembers(count: facts.unreadMemberCount)))

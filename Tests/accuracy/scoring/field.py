@@ -32,7 +32,7 @@ INTERNAL_ERROR_STATUS = 70
 
 OTHER_COMMANDS = {
     "follow", "trace", "events", "explain", "patterns", "rules", "help", "verify", "diff",
-    "fleet", "status",
+    "fleet", "status", "sync", "heartbeats",
 }
 REPORT_KEYS = {"finds", "finds-not", "quiet", "report"}
 CHECK_KEYS = {

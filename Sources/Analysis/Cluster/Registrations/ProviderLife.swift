@@ -14,6 +14,8 @@ package struct ProviderLife {
       case reconnected
       /// A fault took its connection or its heartbeats, and it did not come back.
       case vanished
+      /// It was gone just before a fault seems to begin, so that it may have stopped or been cut off.
+      case lostNearFault
       case deregistered, disconnected
       /// Its heartbeats have stopped, and Nacos's timers still run.
       case silent
@@ -27,7 +29,7 @@ package struct ProviderLife {
       /// Whether the nodes should list the instance; nil if either is right.
       package var shouldBeListed: Bool? {
         switch self {
-        case .unknown, .vanished, .silent: nil
+        case .unknown, .vanished, .lostNearFault, .silent: nil
         case .running, .registered, .reconnecting, .reconnected, .online, .rejected: true
         case .deregistered, .disconnected, .expired, .unresponsive, .offline, .deleted: false
         }

@@ -170,11 +170,18 @@ extension ProviderLives {
       }
     }
     // Pods stop all the time, and a fault between the nodes usually spares their connections.
-    let isInFault = clientFaults.borrowed.contains {
+    let faults = clientFaults.borrowed.filter {
       $0.lasts(at: line.at, within: Tolerance.logPause) && !$0.blocksSync
         && $0.nodes.contains(line.node)
     }
-    return isInFault ? .vanished : .disconnected
+    if faults.isEmpty { return .disconnected }
+    if faults.contains(where: { $0.began <= line.at }) { return .vanished }
+    // The start of a fault is known only roughly, but a node that told its peers of the disconnect still ran.
+    let isPassedOn = connection.lines.contains {
+      $0.kind == .disconnected && $0.node != line.node
+        && (0...Tolerance.usualSync).contains($0.at - line.at)
+    }
+    return isPassedOn && faults.allSatisfy(\.isUnresponsive) ? .disconnected : .lostNearFault
   }
 
   /// The fault that made a provider replace one connection with another; nil if the second is another process.
