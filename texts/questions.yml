@@ -127,8 +127,8 @@ WordingBeats:
     en: 'A gRPC client sends no heartbeats. Its connection stays open, which is normal:'
     zh: 'gRPC 客户端不发送心跳，其连接会继续保持，这是正常现象：'
   unidentified:
-    en: 'The console does not log which instance was clicked, so heartbeats after {count} {count|request|requests} cannot be counted.'
-    zh: '控制台不记录点击的是哪个实例，因此无法统计 {count} 个请求之后的心跳。'
+    en: 'Heartbeats after {count} {count|request|requests} cannot be counted: the console does not log which instance was clicked, nor does the access log have the body of a request.'
+    zh: '无法统计 {count} 个请求之后的心跳：控制台不记录点击的是哪个实例，访问日志也不记录请求体。'
   backAfter: {en: 'came back after {time}', zh: '{time}后重新出现'}
   stillArriving: {en: 'they still arrive', zh: '心跳仍在继续'}
   stayedOffline: {en: 'stayed offline (normal)', zh: '保持下线（正常）'}

@@ -44,6 +44,8 @@ package struct RunOptions: Sendable {
   package var leavesOutOlder = false
   /// How long before the newest line `follow` begins to read, in ms; nil reads all.
   package var lookback: Int64?
+  /// If all sources are remote, the age in ms up to which their files were fetched.
+  package var maxFetchedAgeMs: Int64?
   /// How long a live run keeps what is over, in ms.
   package var retentionMs = CivilCalendar.day
   /// How long after its end a result of a live run is final, in ms; no rule looks that far ahead.

@@ -325,6 +325,9 @@ class PipelineEngine: AnalysisEngine {
       (argument.failure, argument.isConfined) = (source.failure, processEnvironment.isConfined)
       return argument
     }
+    if options.sources.allSatisfy({ RemoteSource.isAddress($0.location) }) {
+      plan.maxFetchedAgeMs = options.remoteMinutes(now: processEnvironment.now * 1_000) * 60_000
+    }
     plan.sourceLocations = options.sources.map {
       Facts.Source(
         node: $0.node.map { InputText($0) },

@@ -130,7 +130,12 @@ package final class ClusterState {
 
   /// Whether a node removed a service of its own client because a peer's older copy of that client lacks it.
   package func isOverwritten(_ removal: Event) -> Bool {
-    nodes[Int(removal.node.rawValue)].isOverwritten(removal.client, at: removal.at)
+    let state = state(of: removal.node)
+    // A missing file can have the end of the client's connection.
+    return state.isOverwritten(removal.client, at: removal.at)
+      && ![LogKind.namingServer, .namingDistro, .remoteDigest].contains {
+        coverage.lacksFile(of: $0, on: removal.node, from: state.processStart, to: removal.at)
+      }
   }
 
   /// Whether `client` publishes `service` now, as the lines of `node` say.

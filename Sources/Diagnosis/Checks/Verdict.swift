@@ -21,7 +21,7 @@ extension Diagnosis {
     package let gaps: [Facts.Gap]
     /// What the input can show.
     package let basis: AllClearCheck
-    /// True if no gap, unreadable file or full table can hide anything.
+    /// True if no gap, unreadable file or full table can hide anything, and the logs show the subject.
     package let isFullyRead: Bool
     /// The incidents that may not be over, although nothing is left of them.
     package let unprovedEnds: [Incident]
@@ -39,7 +39,9 @@ extension Diagnosis {
       gaps = facts.gaps(limiting: claim)
       basis = AllClearCheck(facts, gaps: gaps)
       let isTruncated = claim == .changes && facts.omitsChanges
-      isFullyRead = gaps.isEmpty && facts.inputProblems.isEmpty && !isTruncated
+      isFullyRead =
+        gaps.isEmpty && facts.inputProblems.isEmpty && !isTruncated
+        && facts.connectionsWithoutListing.isEmpty
       unprovedEnds = diagnosis.incidents.filter { !$0.unprovedRepairs.isEmpty }
       let isPastRelevant = claim != .present
       hasTrouble =

@@ -157,7 +157,7 @@ extension Diagnosis {
     guard facts.hasKnownProblems else { return self }
     var rest = facts.withoutKnown
     rest.whole = whole
-    rest.whole?.taskIDs = nil
+    rest.whole?.hasAllCauses = false
     return Diagnosis(rest)
   }
 }

@@ -3,8 +3,9 @@ import Primitives
 /// What the finished diagnosis has decided, from which a filter only selects: its incidents and its tasks.
 struct WholeDiagnosis: Sendable {
   let numbers: IncidentNumbers
-  /// Nil if acknowledged problems were removed, whose consequences can then be tasks of their own.
-  var taskIDs: Set<String>?
+  /// False if acknowledged problems were removed, whose consequences are then tasks and incidents of their own.
+  var hasAllCauses = true
+  private let taskIDs: Set<String>
   /// The index of the occurrence that each node problem, finding, issue and operation belongs to.
   private let occurrences: [String: Int]
   /// The hosts that left, by the index of their occurrence.
@@ -28,7 +29,7 @@ struct WholeDiagnosis: Sendable {
   func hasJudged(_ id: String) -> Bool { judgedIDs.contains(id) }
 
   func includes(_ task: Diagnosis.Task) -> Bool {
-    taskIDs?.contains(task.id) != false || !hasJudged(task.id)
+    !hasAllCauses || taskIDs.contains(task.id) || !hasJudged(task.id)
   }
 }
 
@@ -58,6 +59,7 @@ extension Diagnosis {
 extension WholeDiagnosis {
   /// What a filter has left of each occurrence; `linked` groups the facts anew, for those that came after the whole.
   func parts(in facts: Facts, linked: () -> [Incident]) -> [Incident] {
+    guard hasAllCauses else { return linked() }
     var places: [String: Int] = [:]
     if !facts.troubleIDs.allSatisfy(hasJudged) {
       for (index, incident) in linked().enumerated() {

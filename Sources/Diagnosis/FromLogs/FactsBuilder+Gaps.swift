@@ -1,9 +1,23 @@
+package import Primitives
+
 import Analysis
 import Detectors
-import Primitives
 
 // What was not read, and the repairs that the logs therefore do not show.
 extension FactsBuilder {
+  /// Files were left out on purpose, because they were last written before the period of interest.
+  package struct AgeLimit {
+    /// The length of that period; nil if it is the whole span of the input.
+    let ms: Int64?
+    /// Whether a log of a node may have such files.
+    let appliesTo: (InputText, LogKind) -> Bool
+
+    package init(ms: Int64?, appliesTo: @escaping (InputText, LogKind) -> Bool) {
+      self.ms = ms
+      self.appliesTo = appliesTo
+    }
+  }
+
   /// Fills `gaps`, and the gaps of each log.
   func addGaps(besides problems: [NodeProblem]) {
     guard hasServers, facts.input.hasRecords else { return }
@@ -71,6 +85,7 @@ extension FactsBuilder {
     [LogKind.namingServer, .namingPush, .access].compactMap { log in
       let lacking = zip(facts.nodes, clusterState.servers).filter { node, id in
         guard !node.logs.isEmpty, log != .namingPush || !isV1(id) else { return false }
+        if log != .access, ageLimit?.appliesTo(node.id, log) == true { return false }
         // A node without subscribers has an empty push log, but an empty access log may be one that is switched off.
         return !node.logs.contains { $0.log == log.name && (log != .access || $0.bytes > 0) }
       }
@@ -83,8 +98,9 @@ extension FactsBuilder {
       !SyntheticTime.holds(from), !SyntheticTime.holds(to)
     else { return [] }
     let own = problems.filter { $0.nodes.contains(node) }
+    let horizon = ageLimit?.ms.map { Instant(to - $0) } ?? .distantPast
     return clusterState.coverage.gaps(on: node, in: Instant(from)..<Instant(to))
-      .filter { gap in !own.contains { $0.explains(gap) } }
+      .filter { gap in gap.period.upperBound > horizon && !own.contains { $0.explains(gap) } }
       .map { gap in
         let period = Facts.Interval(gap.period.lowerBound, gap.period.upperBound)
         return Facts.Gap(.init(gap.reason), nodes: [nodeName(node)], log: gap.log, period: period)

@@ -23,6 +23,7 @@ package final class FactsBuilder {
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
   package var search: Facts.Search?
+  package var ageLimit: AgeLimit?
   /// The ids of the node problems whose incidents reach into the selected time.
   var selectedCauses: Set<String> = []
   /// False if a log mixes the lines of several nodes.

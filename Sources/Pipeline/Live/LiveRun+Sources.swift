@@ -95,6 +95,13 @@ extension LiveRun {
     if isKnown, !number.isNone { start(sources.count - 1) }
   }
 
+  /// True if the logs looked like search results only because they had just begun.
+  var hasOutgrownSearch: Bool {
+    guard search != nil, hasCaughtUp else { return false }
+    let logs = sources.map { ClassifiedLog(stream: follow.stream($0.run.id), kind: $0.run.kind) }
+    return SearchCheck.search(in: logs) == nil
+  }
+
   func processor(_ id: SourceID, node: NodeID, kind: LogKind) -> SourceProcessor {
     SourceProcessor(
       id: id, node: node, kind: kind, plan: patterns, readSize: plan.readSize,
@@ -199,7 +206,8 @@ extension LiveRun {
   private func alarmHash(standing: [Finding]) -> Int {
     let cluster = analyzer.clusterState
     let signs = cluster.observations.revision &+ cluster.listingRevision
-    let gaps = (plan.pods?.outages.hashValue ?? 0) &+ mirrors.gaps.hashValue
+    let gaps =
+      (plan.pods?.outages.hashValue ?? 0) &+ mirrors.gaps.hashValue &+ vanishedGaps.hashValue
     return standing.reduce(signs &+ gaps) { hash, finding in
       let harm = finding.instances.count + finding.emptyServices.count
       return finding.severity >= .warning || harm > 0 ? hash &+ finding.fingerprint &+ harm : hash
@@ -234,7 +242,7 @@ extension LiveRun {
       errors: errors + (isLast ? [] : emptyMirrors) + blankSources,
       skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
-      analyzer: analyzer, countsSkipped: isLast, finished: schedule.finished)
+      analyzer: analyzer, countsSkipped: isLast, search: search, finished: schedule.finished)
     var report = facts.report(
       CachingEvidenceLoader(readBack: readBack, kept: textCache), reusing: snapshot)
     hideMirrorPaths(in: &report)

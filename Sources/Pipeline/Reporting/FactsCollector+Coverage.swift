@@ -39,6 +39,18 @@ extension FactsCollector {
     return Facts.Interval(from: first, to: ends.max() ?? first)
   }
 
+  /// Nil if no file was left out for its age.
+  var ageLimit: FactsBuilder.AgeLimit? {
+    if let age = plan.maxFetchedAgeMs { return .init(ms: age) { _, _ in true } }
+    let older = skipped.filter { $0.reason == .older }
+    guard !older.isEmpty else { return nil }
+    return .init(ms: plan.lookback) { node, log in
+      older.contains {
+        InputText($0.node) == node && LogKind.of(fileName: $0.file.path.lastComponent.text) == log
+      }
+    }
+  }
+
   private func count(_ file: SkippedFile) -> (row: Facts.SkippedInput, errors: [InputError]) {
     var one = Facts.SkippedInput()
     one.node = file.node.isEmpty ? nil : InputText(file.node)

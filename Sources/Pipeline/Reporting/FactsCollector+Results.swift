@@ -58,6 +58,7 @@ extension FactsCollector {
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     builder.comparesNodes = rejected.allowsComparingNodes
     builder.search = search
+    builder.ageLimit = ageLimit
     builder.retention = analyzer.retention
     builder.listsAllCauses = false
     builder.pods = plan.pods.map { ($0.outages, $0.readAt, $0.errors) }

@@ -63,7 +63,7 @@ extension Wording {
 
   /// Sentences about the filters, about what the input lacks, and about trouble that the rows do not show.
   func caveats(_ verdict: Diagnosis.Verdict, _ outcome: QuestionOutcome) -> [RichText] {
-    var notes = ScopeNotes(self).sentences()
+    var notes = ScopeNotes(self).sentences() + InstanceLives(self).connections
     if facts.servers.isEmpty { return notes + [words(WordingQuestion.noServerLog)] }
     notes += VerdictNotes(self).sentences(on: verdict.gaps)
     if facts.omitsChanges { notes.append(words(WordingQuestion.truncated)) }

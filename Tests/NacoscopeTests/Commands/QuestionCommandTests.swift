@@ -77,7 +77,7 @@ struct QuestionCommandTests {
         try FileManager.default.removeItem(at: file)
       }
       let result = try ToolRunner.run([command, logs.path])
-      #expect(result.status == 2 && result.out.contains("no access log"), "\(result.out)")
+      #expect(result.status == 2 && result.out.contains("No access log was read"), "\(result.out)")
     }
   }
 

@@ -13,7 +13,7 @@ struct PostMortemTests {
   private static func report(errors count: Int) -> Facts {
     var report = Facts()
     let end = SampleReports.start + Int64(max(10, count + 1)) * 3_600_000
-    report.nodes = (1...count).map { SampleReports.node($0) }
+    report.setSampleNodes(count: count)
     report.span = Facts.Interval(from: SampleReports.start, to: end)
     report.findings = (1...count).map { number in
       var error = Facts.Finding()

@@ -30,7 +30,7 @@ enum SampleReports {
     report.tool.pcre2 = "10.42"
     report.tool.patterns = String(repeating: "ab", count: 32)
     report.span = Facts.Interval(from: start - 60_000, to: start + 60_000)
-    report.nodes = (1...3).map { node($0) }
+    report.setSampleNodes(count: 3)
     report.evidence = Facts.Citations(evidence())
     report.operations = [deregistration(), offline()]
     report.uncited = [.register: 7, .beatStop: 2]
@@ -354,4 +354,12 @@ extension JSONReport {
 extension JSONValue {
   /// The array element at the index, or nil if this is not an array or is too short.
   subscript(index: Int) -> JSONValue? { elements.indices.contains(index) ? elements[index] : nil }
+}
+
+extension Facts {
+  /// Gives the report nodes without an access log.
+  mutating func setSampleNodes(count: Int) {
+    nodes = (1...count).map { SampleReports.node($0) }
+    gaps = [Gap(.log, nodes: nodes.map(\.id), log: .access)]
+  }
 }

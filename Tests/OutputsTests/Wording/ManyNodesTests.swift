@@ -13,7 +13,7 @@ struct ManyNodesTests {
     var report = Facts()
     report.span = Facts.Interval(
       from: SampleReports.start - 60_000, to: SampleReports.start + 600_000)
-    report.nodes = (1...count).map { SampleReports.node($0) }
+    report.setSampleNodes(count: count)
     return report
   }
 

@@ -15,7 +15,7 @@ struct ShortAnswerTests {
     var report = Facts()
     report.span = Facts.Interval(
       from: SampleReports.start - 60_000, to: SampleReports.start + 600_000)
-    report.nodes = (1...3).map { SampleReports.node($0) }
+    report.setSampleNodes(count: 3)
     return report
   }
 
@@ -219,6 +219,7 @@ struct ShortAnswerTests {
     var access = report.nodes[0].logs[0]
     access.log = LogKind.access.name
     report.nodes[0].logs.append(access)
+    report.gaps = []
     #expect(ShortAnswerText.render(Diagnosis(report)).hasPrefix("✓"))
     #expect(
       ShortAnswerText.render(Diagnosis(report).about("10.0.3.5:8080")).hasPrefix(

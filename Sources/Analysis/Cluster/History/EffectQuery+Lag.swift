@@ -106,7 +106,8 @@ extension EffectQuery {
     guard effect.reason == .noPush || effect.reason == .noLog, cluster.nodeCount > 1,
       cluster.nodes[index + 1].lastSeen ?? .distantPast >= due,
       cluster.nodes[index + 1].runsContinuously(from: span.from, to: due),
-      cluster.nodes[index + 1].firstSeen ?? .distantFuture <= span.from
+      cluster.nodes[index + 1].firstSeen ?? .distantFuture <= span.from,
+      !mayListUnloggedInstances(effect.node, at: due)
     else { return }
     guard isListed, step.isBehind, step.reason != .changeNotLogged else {
       let isPossible =

@@ -317,7 +317,7 @@ struct EffectQuery {
   }
 
   /// True if the registrations in a missing file can explain the size of a list, and no outage does.
-  private func mayListUnloggedInstances(_ node: NodeID, at due: Instant) -> Bool {
+  func mayListUnloggedInstances(_ node: NodeID, at due: Instant) -> Bool {
     let start = cluster.state(of: node).processStart
     guard cluster.coverage.lacksFile(of: .namingServer, on: node, from: start, to: due) else {
       return false

@@ -98,6 +98,7 @@ struct UnusualInputTests {
       let request =
         #"10.0.0.9 - - [23/Nov/2026:07:30:48 +0800] "GET /nacos/v1/ns/instance/list?serviceName=a HTTP/1.1" 200 9 1 curl -"#
       try saved.write(request + "\n", to: "access_log.2026-11-23.log")
+      try saved.write("", to: "naming-push.log")
       let answer = ShortAnswerText.render(Diagnosis(saved.report))
       #expect(answer.hasPrefix("✓") && !answer.contains("access log"))
     }
