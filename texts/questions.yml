@@ -37,6 +37,9 @@ WordingQuestion:
   noServerLog:
     en: 'The input has no log of a Nacos server. Give the log directory of each node.'
     zh: '输入中没有 Nacos 服务端日志。请给出各节点的日志目录。'
+  accessLogSetting:
+    en: 'Nacos writes its access log only with `server.tomcat.accesslog.enabled=true`.'
+    zh: '只有设置了 `server.tomcat.accesslog.enabled=true`，Nacos 才会写访问日志。'
   truncated:
     en: 'The logs have more changes than one run keeps. Select a shorter time with `--since` and `--until`.'
     zh: '日志中的变更超出了单次运行保留的数量。请用 `--since` 和 `--until` 缩小时间范围。'

@@ -867,8 +867,8 @@ WordingGap:
     en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show: {count} of {names}.'
     zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障：{names} 中的 {count} 个。'
   noAccessLog:
-    en: 'No access log was read, so requests and heartbeats may not show. Look in logs and bin/logs, or set `server.tomcat.accesslog.enabled=true`.'
-    zh: '未读取到访问日志，可能看不到请求和心跳。请在 logs 和 bin/logs 下查找，或设置 `server.tomcat.accesslog.enabled=true`。'
+    en: 'No access log was read, so requests and heartbeats may not show. Look in logs and bin/logs.'
+    zh: '未读取到访问日志，可能看不到请求和心跳。请在 logs 和 bin/logs 下查找。'
   noAccessLogOf:
     en: 'No access log of {nodes} was read, so requests and heartbeats that arrived there may not show. Look in logs and bin/logs.'
     zh: '未读取到 {nodes} 的访问日志，可能看不到发往该处的请求和心跳。请在 logs 和 bin/logs 下查找。'

@@ -49,6 +49,7 @@ extension SyncDelays.Delay.Change: MessageArgument {
 package struct WordingQuestion: MessageArgument, Hashable {
   package let message: Message
   package static var `noServerLog`: Self { Self(message: Message(generated: Bilingual("The input has no log of a Nacos server. Give the log directory of each node.", "输入中没有 Nacos 服务端日志。请给出各节点的日志目录。"))) }
+  package static var `accessLogSetting`: Self { Self(message: Message(generated: Bilingual("Nacos writes its access log only with `server.tomcat.accesslog.enabled=true`.", "只有设置了 `server.tomcat.accesslog.enabled=true`，Nacos 才会写访问日志。"))) }
   package static var `truncated`: Self { Self(message: Message(generated: Bilingual("The logs have more changes than one run keeps. Select a shorter time with `--since` and `--until`.", "日志中的变更超出了单次运行保留的数量。请用 `--since` 和 `--until` 缩小时间范围。"))) }
   package static func `moreRows`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|row|rows}; `--all` lists them.", "另有 {count} 行；`--all` 可全部列出。"), ["count": count.message])) }
   package static func `inIncident`(number: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (incident {number})", "{what}（故障 {number}）"), ["number": number.message, "what": what.message])) }

@@ -43,14 +43,22 @@ enum SearchCheck {
     return Facts.Search(hasRoutineLines: kinds.isSuperset(of: mainLogs))
   }
 
+  /// Nil also for a few lines, since followed logs may only just have begun.
+  static func search(inFollowed logs: [ClassifiedLog]) -> Facts.Search? {
+    search(in: logs).flatMap { fitOnScreen(logs) ? nil : $0 }
+  }
+
   /// True for a few lines, which somebody has picked as all that matter.
   private static func isPaste(_ logs: [ClassifiedLog]) -> Bool {
-    guard logs.allSatisfy(\.stream.isUserExcerpt) else { return false }
+    logs.allSatisfy(\.stream.isUserExcerpt) && fitOnScreen(logs)
+  }
+
+  private static func fitOnScreen(_ logs: [ClassifiedLog]) -> Bool {
     var count: Int64 = 0
     for log in logs {
       log.read { _, _ in
         count += 1
-        return true
+        return Excerpt.fitsOnScreen(records: count)
       }
     }
     return Excerpt.fitsOnScreen(records: count)

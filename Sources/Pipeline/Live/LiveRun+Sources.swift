@@ -99,7 +99,7 @@ extension LiveRun {
   var hasOutgrownSearch: Bool {
     guard search != nil, hasCaughtUp else { return false }
     let logs = sources.map { ClassifiedLog(stream: follow.stream($0.run.id), kind: $0.run.kind) }
-    return SearchCheck.search(in: logs) == nil
+    return SearchCheck.search(inFollowed: logs) == nil
   }
 
   func processor(_ id: SourceID, node: NodeID, kind: LogKind) -> SourceProcessor {

@@ -120,7 +120,7 @@ package struct LiveRun: ~Copyable {
       begins: begins)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.probe = probe
-    let search = SearchCheck.search(in: logs.sorted { $0.key < $1.key }.flatMap(\.value))
+    let search = SearchCheck.search(inFollowed: logs.sorted { $0.key < $1.key }.flatMap(\.value))
     self.search = search
     analyzer = Analyzer(setup, limits: plan.limits, patterns: patterns.patterns)
     analyzer.clusterState.hasRoutineLines = search?.hasRoutineLines != false

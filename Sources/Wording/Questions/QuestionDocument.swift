@@ -66,6 +66,9 @@ extension Wording {
     var notes = ScopeNotes(self).sentences() + InstanceLives(self).connections
     if facts.servers.isEmpty { return notes + [words(WordingQuestion.noServerLog)] }
     notes += VerdictNotes(self).sentences(on: verdict.gaps)
+    if !facts.nodes(without: .access).isEmpty {
+      notes.append(words(WordingQuestion.accessLogSetting))
+    }
     if facts.omitsChanges { notes.append(words(WordingQuestion.truncated)) }
     guard outcome != .found else { return notes }
     if case .tooFewLines = verdict.basis { notes.append(words(WordingScope.tooFew)) }

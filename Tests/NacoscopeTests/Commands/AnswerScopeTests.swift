@@ -107,7 +107,9 @@ struct AnswerScopeTests {
     let files = logs(of: "rolling-deploy") { !$0.hasPrefix("access_log") }
     let text = try ToolRunner.run(files + ["--brief"]).out
     #expect(
-      text.hasPrefix("● Nothing went wrong in these logs. Requests could not be seen."), "\(text)")
+      text.hasPrefix(
+        "● Nothing went wrong in the logs that could be read. Requests could not be seen."),
+      "\(text)")
   }
 
   @Test("an access log belongs to its node, not to the folder named access")

@@ -78,6 +78,7 @@ struct QuestionCommandTests {
       }
       let result = try ToolRunner.run([command, logs.path])
       #expect(result.status == 2 && result.out.contains("No access log was read"), "\(result.out)")
+      #expect(result.out.contains("server.tomcat.accesslog.enabled=true"))
     }
   }
 

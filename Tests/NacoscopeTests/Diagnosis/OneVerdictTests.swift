@@ -1,4 +1,7 @@
 import Foundation
+import Input
+import Outputs
+import Pipeline
 import Testing
 
 @Suite("Every command takes its symbol and its caveat from one verdict")
@@ -83,6 +86,27 @@ struct OneVerdictTests {
   func allNodes(loss: Loss) throws {
     for (command, answer) in try Self.answers(loss.keeps) {
       #expect(!answer.text.lowercased().contains("all nodes"), "\(command): \(answer.text)")
+    }
+  }
+
+  @Test("Followed logs stop being search results when other lines arrive")
+  func outgrownSearch() throws {
+    try ScratchDirectory.with { folder in
+      let saved = SavedLogs(folder: folder, logs: SavedLogs.records(of: Self.healthy))
+      try saved.each { $0.filter { $0.text.contains("orders") } }
+      var plan = RunOptions()
+      plan.sources = [SourceArgument(node: nil, path: folder.path)]
+      var run = LiveRun(plan, Analysis.patterns)
+      _ = run.poll(now: 300)
+      let before = run.finish(now: 600)
+      #expect(before.isSearchResult)
+
+      var growing = LiveRun(plan, Analysis.patterns)
+      _ = growing.poll(now: 300)
+      try saved.each { $0.filter { !$0.text.contains("orders") } }
+      _ = growing.poll(now: 600)
+      let after = growing.finish(now: 900)
+      #expect(!after.isSearchResult)
     }
   }
 

@@ -125,6 +125,18 @@ struct RemoteTests {
     }
   }
 
+  @Test("a log that was not fetched because it is quiet is no gap")
+  func quietLog() throws {
+    try FakeHosts.with { hosts in
+      try hosts.shell("touch -d '9 hours ago' node1/logs/naming-push.log")
+      let fetched = try hosts.run(["sync", "ssh://node1", "ssh://node2", "ssh://node3"]).out
+      #expect(fetched.contains("3 nodes") && !fetched.contains("naming-push.log"), "\(fetched)")
+      try hosts.shell("rm node1/logs/naming-push.log")
+      #expect(
+        try hosts.run(["sync", "node1", "node2", "node3"]).out.contains("naming-push.log"))
+    }
+  }
+
   @Test("only recently modified files are fetched")
   func since() throws {
     try FakeHosts.with { hosts in

@@ -42,8 +42,9 @@ struct MarkdownReportTests {
       lines[1].contains(
         "**No tasks found, but the answer is not complete. Requests could not be seen.**"))
     #expect(
-      lines[2...4] == [
+      lines[2...5] == [
         "- Not read in full: `node2/x.gz`: ends in the middle of a block.",
+        "- No access log was read, so requests and heartbeats may not show. Look in logs and bin/logs.",
         "- Logs of node2 are missing or incomplete, so some checks were not possible: see “Logs and clocks”.",
         "- Input that could not be read: 1, see “Logs and clocks”.",
       ])

@@ -78,7 +78,7 @@ struct ShortAnswerTests {
         Cause: rolling restart: 2 of 3 nodes done (06:09:39 – 06:10:59). The logs show no effect on instances. \
         Away in turn: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59). \
         Deploys are safe again from 06:14:19. \
-        No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
+        No access log was read, so requests and heartbeats may not show. Look in logs and bin/logs.
         """)
   }
 
@@ -215,7 +215,7 @@ struct ShortAnswerTests {
     // A check mark needs an access log.
     #expect(
       ShortAnswerText.render(Diagnosis(report)).hasPrefix(
-        "● Nothing went wrong in these logs. Requests could not be seen.\n"))
+        "● Nothing went wrong in the logs that could be read. Requests could not be seen.\n"))
     var access = report.nodes[0].logs[0]
     access.log = LogKind.access.name
     report.nodes[0].logs.append(access)

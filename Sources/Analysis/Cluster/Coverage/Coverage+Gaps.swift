@@ -84,13 +84,21 @@ extension Coverage {
   private func missingEnds(ofNamingLogOn node: NodeID, in period: Range<Instant>) -> [LogGap] {
     let changes = cluster.registrations.entries
     guard has(.namingServer, on: node), let first = changes.first?.first.at,
-      let last = changes.last(where: { $0.first.at < period.upperBound })?.first.at
+      var last = changes.last(where: { $0.first.at < period.upperBound })?.first.at
     else { return [] }
+    if hasStoppedChanging(node) { last = min(last, end(of: .namingServer, on: node)) }
     // A quiet log ends long before the others, which must not look like a second gap when all of them end early.
     let begin = firstLine(of: node)
     let read = begin..<max(begin, cluster.state(of: node).lastSeen ?? begin)
     return missingEnds(
       of: .namingServer, on: node, expectedFrom: first, to: last, in: period.clamped(to: read))
+  }
+
+  /// True if both logs of a 1.x node's lists end with the same change, so that later ones have not reached it.
+  private func hasStoppedChanging(_ node: NodeID) -> Bool {
+    guard cluster.state(of: node).hasDatum, has(.namingEvent, on: node) else { return false }
+    return abs(end(of: .namingEvent, on: node) - end(of: .namingServer, on: node))
+      <= Tolerance.sameMoment
   }
 
   /// The times before and after a log that lacks the lines which it should have while the node runs.
