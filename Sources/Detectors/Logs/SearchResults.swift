@@ -11,9 +11,9 @@ extension Finding {
 
   package var restsOnSilence: Bool { Self.rulesOfSilence.contains(rule) }
 
-  /// True if the routine lines of a start, a shutdown or a recovery could have excused it.
+  /// True if the routine lines of a start, a shutdown, a recovery or a client's disconnect could have excused it.
   package var mayBeExcused: Bool {
-    guard let logged else { return rule.descriptor.topic == .nodes }
+    guard let logged else { return rule.descriptor.topic == .nodes || rule == .pushFailed }
     return !logged.suppressionConditions.isEmpty && ended - began <= Tolerance.longestStart
   }
 }

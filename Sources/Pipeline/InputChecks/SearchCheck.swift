@@ -96,7 +96,12 @@ enum SearchCheck {
       var rest = line
       var found: [String] = []
       while let range = term.match(rest)?[1] {
-        found.append(String(decoding: rest[range], as: UTF8.self))
+        let word = String(decoding: rest[range], as: UTF8.self)
+        found.append(word)
+        // A search for 10.0.0.2 also finds 10.0.0.21.
+        if let dot = word.lastIndex(of: ".") {
+          found += word[dot...].indices.dropFirst(2).map { String(word[..<$0]) }
+        }
         rest = rest[range.upperBound...]
       }
       return found.filter { !routineWords.contains($0.lowercased()) }.sorted(on: \.count, by: >)

@@ -89,6 +89,21 @@ struct OneVerdictTests {
     }
   }
 
+  @Test("A search for an address is recognised if it first finds a longer one")
+  func longerAddress() throws {
+    try SavedLogs.with { saved in
+      try saved.each { records in
+        records.filter { $0.text.contains("10.0.4.1") }.enumerated().map { index, record in
+          var longer = record
+          longer.text.replace("10.0.4.1", with: "10.0.4.17")
+          return index == 0 ? longer : record
+        }
+      }
+      let answer = try ToolRunner.run(["--brief", saved.folder.path])
+      #expect(answer.out.contains("Every line contains 10.0.4.1,"), "\(answer.out)")
+    }
+  }
+
   @Test("Followed logs stop being search results when other lines arrive")
   func outgrownSearch() throws {
     try ScratchDirectory.with { folder in
