@@ -157,6 +157,9 @@ extension InstanceRecord {
       guard isShown(staleAt: settled, on: index, history),
         !mayBeWanted(at: from, mechanism, history)
       else { return nil }
+    } else if history.cluster.coverage.lacksNamingFile(from: from, to: settled) {
+      // Only a fault then shows that a registration failed to spread.
+      guard history.problems.borrowed.contains(where: { $0.lasts(at: from) }) else { return nil }
     }
     var row = WrongListing(
       kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,

@@ -100,7 +100,8 @@ package struct LogGapRules: Detector {
     let pause =
       gone < IdlePeriods.minDurationMs
       ? gone : clusterState.idlePeriods.awake(from: last, to: event.at)
-    rhythms[slot]?.append(citation, afterMs: pause)
+    let isExplained = gone > ordinary && lacksFile(after: last, of: citation, clusterState)
+    rhythms[slot]?.append(citation, afterMs: isExplained ? 0 : pause)
   }
 
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
@@ -109,6 +110,7 @@ package struct LogGapRules: Detector {
       guard let rhythm = rhythms[slot], !rhythm.isOpen, isSteady(rhythm),
         second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, clusterState),
         rhythm.isConnectionCheckLog || isAskedElsewhere(rhythm, at: second),
+        !lacksFile(after: rhythm.last.at, of: rhythm.last, clusterState),
         // After a sleep, some logs resume before others.
         clusterState.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
@@ -116,6 +118,11 @@ package struct LogGapRules: Detector {
       clusterState.interruptions.recordHole(
         in: rhythm.last.log, on: rhythm.last.node, from: rhythm.last.at, until: nil)
     }
+  }
+
+  /// True if the rotated file that follows a line is missing; the record of what was read names that gap.
+  private func lacksFile(after time: Instant, of line: Citation, _ cluster: ClusterState) -> Bool {
+    cluster.coverage.lacksFile(of: line.log, on: line.node, from: time, to: time + ordinary)
   }
 
   private func isSteady(_ rhythm: LogActivity) -> Bool {

@@ -277,6 +277,7 @@ extension OperationRules {
       replay.state.clients.publishers(of: facts.operation.target, clusterState.names)
     }
     for mark in facts.forgotten {
+      if clusterState.coverage.lacksNamingFile(from: facts.span.from, to: mark.at) { continue }
       var holders = facts.replays.filter { replay in
         guard clusterState.wasMember(replay.node, at: mark.at) else { return false }
         // Held when the record went: held now without having been added since, or removed since.

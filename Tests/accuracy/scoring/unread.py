@@ -5,6 +5,8 @@ Each case edits or filters the logs of a fixture or a capture, and yields what i
 
 import re
 import shutil
+import subprocess
+import sys
 from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime, time
 from functools import partial
@@ -24,6 +26,7 @@ Case = Callable[[Context, Path], Iterator[str]]
 ANY_STATUS, NOT_AN_ERROR = (0, 1, 2), (0, 1)
 TABLES = ("sync", "heartbeats")
 TIME = r"\b\d\d:\d\d\b"
+CONNECTION_CHECKS = "plugin-control-connection.log"
 DEAD_NODE = "releases/2.0.3/dead-node"
 
 
@@ -107,24 +110,41 @@ def sync_contradicts_analyze(context: Context, directory: Path) -> Iterator[str]
 
 
 def rotated_file_lost(context: Context, directory: Path) -> Iterator[str]:
-    """A log of a healthy cluster is rotated three times, and the second file is lost."""
     _copy(sorted(context.capture("production/2.5.1/healthy").glob("node*")), directory)
-    log = directory / "node2/naming-server.log"
-    records = read_records(log)
+    whole = tool.report(context, directory, statuses=ANY_STATUS)
+    yield from _lose_rotated_file(context, directory / "node2/naming-server.log", whole)
+
+
+def rotated_file_lost_in_an_hour(context: Context, directory: Path) -> Iterator[str]:
+    """The gap is long enough for instances to come and go in it, and for their records to expire."""
+    generator, logs = context.root / "tools/benchmarks/day.py", directory / "logs"
+    arguments = ["--corpus", "2.5.1", "--hours", "1", "--generate", str(logs)]
+    subprocess.run([sys.executable, "-B", generator, *arguments], check=True, capture_output=True)
+    whole = tool.report(context, logs, statuses=ANY_STATUS)
+    for log in (*sorted(logs.glob("*/naming-server.log")), logs / "node1" / CONNECTION_CHECKS):
+        for problem in _lose_rotated_file(context, log, whole):
+            yield f"{log.relative_to(logs)}: {problem}"
+
+
+def _lose_rotated_file(context: Context, log: Path, whole: tool.Json) -> Iterator[str]:
+    """Rotates a log of a healthy cluster three times, loses the second file, and restores the log."""
+    records, directory = read_records(log), log.parents[1]
     first, last = written_at(records[0]), written_at(records[-1])
     files = [*(log.with_name(f"{log.name}.{last:%F}.{number}") for number in range(3)), log]
     begins = [first + (last - first) * number / len(files) for number in range(len(files))]
     for file, begin, end in zip(files, begins, [*begins[1:], datetime.max]):
         write_records(file, [one for one in records if begin <= written_at(one) < end])
-    whole = tool.report(context, directory, statuses=ANY_STATUS)
     files[1].unlink()
     report = tool.report(context, directory, statuses=ANY_STATUS)
     if len(report["incidents"]) > len(whole["incidents"]):
         yield f"{len(report['incidents'])} incidents instead of {len(whole['incidents'])}"
     if any(one["severity"] == "critical" for one in report["incidents"] + report["findings"]):
         yield "something is critical"
-    answer = ask(context, "analyze", directory)
-    yield from _judge(answer, NOT_AN_ERROR, in_one_sentence=["node2", re.escape(files[1].name)])
+    names = [log.parent.name, re.escape(files[1].name)]
+    yield from _judge(ask(context, "analyze", directory), NOT_AN_ERROR, in_one_sentence=names)
+    for file in files:
+        file.unlink(missing_ok=True)
+    write_records(log, records)
 
 
 def since_adds_incidents(context: Context, directory: Path) -> Iterator[str]:
@@ -186,6 +206,7 @@ CASES: list[Case] = [
     access_log_ends_early,
     sync_contradicts_analyze,
     rotated_file_lost,
+    rotated_file_lost_in_an_hour,
     since_adds_incidents,
     search_for_an_address,
     three_logs_show_no_end,

@@ -38,8 +38,13 @@ extension Coverage {
   }
 
   /// True if a rotated file of the log is missing at some time from `from` to `to`.
-  func lacksFile(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Bool {
+  package func lacksFile(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Bool {
     cluster.interruptions.lacksFile(of: log, on: node, from: from, to: to)
+  }
+
+  /// True if any server lacks a rotated file of naming-server.log, without which a provider's own changes are unknown.
+  package func lacksNamingFile(from: Instant, to: Instant) -> Bool {
+    cluster.servers.contains { lacksFile(of: .namingServer, on: $0, from: from, to: to) }
   }
 
   /// The times before the node's first line and after its last, unless it was not running or no member then.
