@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 package import Primitives
 
-/// What the input can show, if it has no findings; a part of `Diagnosis.Verdict`.
+/// Decides whether the input is enough for an all-clear, and why not; `Diagnosis.Verdict` adds the findings.
 package enum AllClearCheck {
   // The input shows that all is well.
   case nothingWrong, nothingWrongLately

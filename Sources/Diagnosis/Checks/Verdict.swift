@@ -7,9 +7,9 @@ extension Diagnosis {
   ///
   /// An all-clear means that every member's logs cover the whole period, and that nothing was wrong with the subject.
   package struct Verdict {
-    /// What an output claims to know.
+    /// The kind of statement that an output makes, which decides the gaps that matter.
     package enum Claim {
-      /// What happened in the selected period; the members' answers replace their lists.
+      /// The events of the selected period; if the members were asked, their answers replace the naming logs.
       case history
       /// How each change of the period spread, which only logs show.
       case changes
@@ -19,7 +19,7 @@ extension Diagnosis {
 
     /// The gaps that limit the claim.
     package let gaps: [Facts.Gap]
-    /// What the input can show.
+    /// Whether the kind and amount of input are enough for an all-clear.
     package let basis: AllClearCheck
     /// True if no gap, unreadable file or full table can hide anything, and the logs show the subject.
     package let isFullyRead: Bool

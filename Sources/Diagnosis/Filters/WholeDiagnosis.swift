@@ -1,6 +1,6 @@
 import Primitives
 
-/// What the finished diagnosis has decided, from which a filter only selects: its incidents and its tasks.
+/// The incidents and tasks of the unfiltered diagnosis, from which a filter selects.
 struct WholeDiagnosis: Sendable {
   let numbers: IncidentNumbers
   /// False if acknowledged problems were removed, whose consequences are then tasks and incidents of their own.
@@ -57,7 +57,7 @@ extension Diagnosis {
 }
 
 extension WholeDiagnosis {
-  /// What a filter has left of each occurrence; `linked` groups the facts anew, for those that came after the whole.
+  /// Returns the part of each occurrence that passes the filter; `linked` groups the facts that were added later.
   func parts(in facts: Facts, linked: () -> [Incident]) -> [Incident] {
     guard hasAllCauses else { return linked() }
     var places: [String: Int] = [:]

@@ -74,7 +74,6 @@ enum SearchCheck {
     mutating func read(_ log: ClassifiedLog) {
       RawRecordReader.read(log.stream, readSize: sampleBytes) { batch in
         for record in batch.records where record.timestamp != Record.noTimestamp && looksFiltered {
-
           if ![.warn, .error, .fatal].contains(record.level) { hasRoutineLevel = true }
           let line = batch.buffer[Int(record.bytes.start)..<Int(record.message.end)]
           // Log platforms ignore the case.

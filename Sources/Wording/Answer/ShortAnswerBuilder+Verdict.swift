@@ -119,11 +119,9 @@ extension ShortAnswerBuilder {
       guard wording.tasks.isEmpty, facts.leavesRaftUnproved else { return [] }
       return [words(WordingRegistry.raftUnproved)]
     }
-    let notes = VerdictNotes(wording)
     let gaps = (isHistory && !facts.isSearchResult ? wording.verdict.gaps : []).filter { gap in
       gap.kind != .log || wording.tasks.isEmpty
     }
-    let end = notes.sentence(onEndOf: wording.verdict.unprovedEnds)
-    return [end].compactMap(\.self) + notes.sentences(on: gaps)
+    return VerdictNotes(wording).sentences(on: gaps, unprovedEnds: wording.verdict.unprovedEnds)
   }
 }

@@ -53,9 +53,7 @@ struct FollowMessageText {
   /// What the logs do not show, in the words of the answer.
   func limits(of claim: Diagnosis.Verdict.Claim) -> [RichText] {
     let verdict = message.source.diagnosis.verdict(on: claim)
-    let notes = VerdictNotes(wording)
-    return [notes.sentence(onEndOf: verdict.unprovedEnds)].compactMap(\.self)
-      + notes.sentences(on: verdict.gaps)
+    return VerdictNotes(wording).sentences(on: verdict.gaps, unprovedEnds: verdict.unprovedEnds)
   }
 
   private func say(_ message: WordingFollow) -> RichText { words(message) }

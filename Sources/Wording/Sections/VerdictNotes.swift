@@ -19,6 +19,11 @@ package struct VerdictNotes: SectionBuilder {
     return sentences + logs.flatMap { $0.grouped(by: \.nodes) }.map(sentence)
   }
 
+  /// The sentence on the incidents whose end is not proved, followed by those on the gaps.
+  func sentences(on gaps: [Facts.Gap], unprovedEnds: [Incident]) -> [RichText] {
+    [sentence(onEndOf: unprovedEnds)].compactMap(\.self) + sentences(on: gaps)
+  }
+
   /// The sentence on one gap, or on several logs that the same nodes lack.
   private func sentence(on alike: [Facts.Gap]) -> RichText {
     let gap = alike[0]
