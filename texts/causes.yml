@@ -117,7 +117,7 @@ Because:
   clockUnknown: {en: 'the clock difference of one node could not be measured', zh: '有节点的时钟无法界定'}
 
 # Why an effect is not simply applied.
-OperationEffect.Reason:
+Delivery.Reason:
   noPush: {en: 'that node pushed no list that could show the change, usually because it had no subscriber', zh: '该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者'}
   noLog: {en: 'the naming logs of that node were not read for that time', zh: '没有读取到该节点覆盖该时段的 naming 日志'}
   already: {en: 'no change: it was already in that state', zh: '无变化：此前已是该状态'}

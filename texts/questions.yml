@@ -26,7 +26,7 @@ WordingQuestionHeading:
   openFor: {en: 'Open for', zh: '保持时长'}
   connection: {en: 'Connection', zh: '连接'}
 
-SyncDelays.Delay.Change:
+Change.Kind:
   registration: {en: 'registration', zh: '注册'}
   offline: {en: 'offline', zh: '下线'}
   online: {en: 'online', zh: '上线'}

@@ -205,6 +205,7 @@ package enum RuleVariant: String, Sendable {
   case `old` = "old"
   case `overdue` = "overdue"
   case `persistent` = "persistent"
+  case `provider` = "provider"
   case `pushEnabled` = "pushEnabled"
   case `raft` = "raft"
   case `reconnect` = "reconnect"

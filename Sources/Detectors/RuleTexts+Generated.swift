@@ -1102,15 +1102,23 @@ limits: [:],
 references: [])
     case .syncDelay: RuleTexts(
 summary: Bilingual("A node applied a change late", "变更在节点上生效滞后"),
-variants: ["distro", "raft"],
+variants: ["distro", "raft", "reconnect", "provider"],
 words: ["distro": RuleWords(
+title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
+text: Bilingual("The change was made on {from}, and {to} applied it at least {delayMs} later. One to three seconds are normal.", "变更在 {from} 执行，{to} 至少 {delayMs} 后才生效；正常为 1 至 3 秒。"),
+advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),
+"provider": RuleWords(
 title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
 text: Bilingual("The change was made on {from}, and {to} applied it at least {delayMs} later. One to three seconds are normal.", "变更在 {from} 执行，{to} 至少 {delayMs} 后才生效；正常为 1 至 3 秒。"),
 advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),
 "raft": RuleWords(
 title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
 text: Bilingual("The operation went through {node}, and {to} applied it at least {delayMs} later. Raft, not Distro, sends this change: {to} had fallen behind its Raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议同步：{to} 落后于其 Raft 组。"),
-advice: [Bilingual("Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.", "请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。")]),],
+advice: [Bilingual("Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.", "请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。")]),
+"reconnect": RuleWords(
+title: Bilingual("{to} kept listing {subject} after it had deregistered", "{subject} 注销后，{to} 仍列出该实例"),
+text: Bilingual("The provider had reconnected when a node failed. {to} kept its earlier connection for another {delayMs}, so the deregistration removed only one of two copies.", "提供者在某节点故障时重连过。{to} 又将其旧连接保留了 {delayMs}，因此注销只删除了两份副本中的一份。"),
+advice: [Bilingual("Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.", "节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。")]),],
 falsePositives: [
 Bilingual("If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.", "若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。"),],
 limits: ["late": Bilingual("longest delay that is not reported, ms; raise it for a cluster with a longer Distro delay", "不报告的最长延迟，毫秒；集群的 Distro 延迟较长时可调大"),],
@@ -1133,11 +1141,15 @@ limits: ["apart": Bilingual("failures further apart than this are reported separ
 references: [])
     case .syncMissing: RuleTexts(
 summary: Bilingual("A change never reached one of the nodes", "变更始终没有同步到某个节点"),
-variants: ["distro", "raft", "reconnect"],
+variants: ["distro", "raft", "reconnect", "provider"],
 words: ["distro": RuleWords(
 title: Bilingual("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
 text: Bilingual("The operation went through {node}, and other nodes applied it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经生效，但 {to} 之后的日志中没有该变更。"),
 advice: [Bilingual("Repeat the operation. If {to} still does not apply it, restart that node. For the reason, see the findings on sync and members.", "请重新执行该操作；若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。")]),
+"provider": RuleWords(
+title: Bilingual("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
+text: Bilingual("The instance registered or left on {from}. The list of {to} did not show that.", "该实例在 {from} 上注册或离开，但 {to} 的列表没有体现。"),
+advice: [Bilingual("If {to} still does not show it, restart that node. For the reason, see the findings on sync and members.", "若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。")]),
 "raft": RuleWords(
 title: Bilingual("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
 text: Bilingual("The operation went through {node}, and other nodes applied it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经生效，但 {to} 之后的日志中没有该变更。"),

@@ -1,6 +1,8 @@
 // The types of the analysis that facts are made of. `Wording` and `Outputs` may not import `Analysis` or `Detectors`, so
 // they see only these: neither the state of the cluster nor a threshold by which they could judge it.
 @_exported import enum Analysis.Certainty
+@_exported import struct Analysis.Change
+@_exported import struct Analysis.Delivery
 @_exported import struct Analysis.Event
 @_exported import enum Analysis.LinkState
 @_exported import enum Analysis.ListingReason
@@ -12,7 +14,7 @@
 @_exported import struct Analysis.NodeProblem
 @_exported import enum Analysis.NodeSign
 @_exported import struct Analysis.Operation
-@_exported import struct Analysis.OperationEffect
+
 @_exported import enum Analysis.OwnDuration
 @_exported import struct Analysis.PodOutage
 @_exported import struct Analysis.Record

@@ -14,13 +14,11 @@ final class Analyzer {
   private(set) var nodeNames: [String]
   /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
   private(set) var traces: [TraceEventCollector] = []
-  /// Selects the traced instances for the archive, and caches the result for each name.
+  /// Selects the traced instances for the listing store, and caches the result for each name.
   private var traceFilter = TraceSubjectFilter([])
-  /// The visibility of removed and traced instances on each node over time.
-  private var archive = HistoryArchive()
+
   private(set) var retention = Retention()
-  /// The number of operation results already added to the archive.
-  private var archivedCount = 0
+
   /// Receives every event for the `events` command.
   ///
   /// When it is set, events bypass the cluster state and the rules.
@@ -207,7 +205,7 @@ final class Analyzer {
       let zone = Int(timeline.zones(of: event.node).last?.minutes ?? 0)
       for traceIndex in traces.indices {
         if let service = traces[traceIndex].observe(event, zoneMinutes: zone, clusterState.names) {
-          archive.follow(service)
+          clusterState.listings.follow(service)
         }
       }
     }
@@ -258,7 +256,7 @@ final class Analyzer {
     for node in clusterState.servers { clusterState.updateClock(of: node, from: &timeline) }
     clusterState.updateRoundTrips(from: &timeline)
     detectors.advance(to: second, clusterState)
-    updateArchive(at: second)
+    clusterState.listings.advance(to: second, clusterState, &traceFilter)
     clusterState.advance(to: second)
   }
 
@@ -268,28 +266,17 @@ final class Analyzer {
     traceFilter = TraceSubjectFilter(logs)
   }
 
-  /// Updates the archive before the cluster state expires the data.
-  private func updateArchive(at second: Instant) {
-    let operationResults = detectors.operations.results
-    if archivedCount < operationResults.count {
-      archive.record(
-        operationResults[archivedCount...].lazy.map { ($0.operation, $0.effects) }, at: second,
-        clusterState
-      )
-      archivedCount = operationResults.count
-    }
-    archive.advance(to: second, clusterState, &traceFilter)
-  }
-
   /// Drops what was over before `horizon`, which must be older than the window of an operation.
   func forget(before horizon: Instant) {
     let results = detectors.operations.results + detectors.operations.pending(clusterState)
-    let assessment = LogAssessment(results, standing: standing, clusterState)
-    retention = retention.advanced(to: horizon, results, assessment.conclusions, clusterState)
-    let unarchivedCount = detectors.operations.results.count - archivedCount
+    var context = LogAssessment.Context()
+    context.rules = detectors.operations.deliveryRules
+    context.store = finishedListings(calls: [])
+    let assessment = LogAssessment(results, standing: standing, clusterState, context)
+    retention = retention.advanced(
+      to: horizon, assessment.results, assessment.conclusions, clusterState)
     detectors.forget(retention)
-    archivedCount = detectors.operations.results.count - unarchivedCount
-    archive.forget(before: horizon, except: retention.operations, clusterState)
+    clusterState.listings.forget(before: horizon, except: retention.operations, clusterState)
     clusterState.forget(
       before: retention.limit, except: retention.operations,
       wronglyListed: retention.wronglyListedHosts(assessment.listings.rows, assessment.findings))
@@ -313,11 +300,9 @@ final class Analyzer {
     return full
   }
 
-  /// Returns the archive of histories, with the instances of the operations that are still pending.
-  func finishedArchive(_ pending: [OperationResult], calls: [FailedCalls]) -> HistoryArchive {
-    var finished = archive
-    let remaining = detectors.operations.results[archivedCount...] + pending
-    finished.record(remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
+  /// Returns the listing store, with the instances of the operations that are still pending.
+  func finishedListings(calls: [FailedCalls]) -> ListingStore {
+    var finished = clusterState.listings
     var traceFilter = traceFilter
     finished.finish(
       calls: calls.map { ($0.consumer, $0.service, $0.instance) }, clusterState, &traceFilter)

@@ -54,6 +54,8 @@ package struct RunOptions: Sendable {
   package var resumed: [String: Int64]?
   /// Whether a JSON report is written, which lists the causes that were ruled out.
   package var listsAllCauses = true
+  /// Whether an output counts the registrations and departures that all nodes showed in time.
+  package var listsTimelyChanges = true
   /// The ids of the rules to evaluate; empty means all.
   package var only: Set<String> = []
   package var skip: Set<String> = []

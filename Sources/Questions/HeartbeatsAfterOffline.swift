@@ -110,9 +110,10 @@ extension HeartbeatsAfterOffline.Request {
     let effect: HeartbeatsAfterOffline.Effect =
       if let delay = heartbeats.backAfterMs {
         .cameBack(afterMs: delay)
-      } else if operation.effects.allSatisfy({ $0.state == .notEvaluable }) {
+      } else if operation.deliveries.allSatisfy({ $0.state == .notEvaluable }) {
         .unknown
-      } else if operation.effects.allSatisfy({ [.notApplied, .notEvaluable].contains($0.state) }) {
+      } else if operation.deliveries.allSatisfy({ [.notApplied, .notEvaluable].contains($0.state) })
+      {
         .neverLeft
       } else {
         heartbeats.goOn ? .stillArriving : .stayedOffline

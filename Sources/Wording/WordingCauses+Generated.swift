@@ -80,7 +80,7 @@ extension Because {
   }
 }
 
-extension OperationEffect.Reason: MessageArgument {
+extension Delivery.Reason: MessageArgument {
   package var message: Message {
     switch self {
     case .`noPush`: return Message(generated: Bilingual("that node pushed no list that could show the change, usually because it had no subscriber", "该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者"))

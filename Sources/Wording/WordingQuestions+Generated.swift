@@ -35,7 +35,7 @@ extension WordingQuestionHeading: MessageArgument {
   }
 }
 
-extension SyncDelays.Delay.Change: MessageArgument {
+extension Change.Kind: MessageArgument {
   package var message: Message {
     switch self {
     case .`registration`: return Message(generated: Bilingual("registration", "注册"))

@@ -314,6 +314,7 @@ class PipelineEngine: AnalysisEngine {
     plan.listsAllCauses = options.outputs.contains { $0.kind == .reportData }
     plan.countsInstances = options.outputs.contains { $0.format == .metrics }
     plan.answersQuestions = options.question != nil || options.overMs != nil
+    plan.listsTimelyChanges = plan.listsAllCauses || plan.answersQuestions || options.hasAppendix
     plan.status = options.status?.query
     plan.askedNames = [options.service, options.about].compactMap(\.self)
     plan.stopsAtUntil = options.status != nil

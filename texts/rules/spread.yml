@@ -21,6 +21,20 @@ sync-delay:
       advice:
         - en: 'Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.'
           zh: '请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。'
+    # A deregistration over a second connection.
+    reconnect:
+      title: {en: '{to} kept listing {subject} after it had deregistered', zh: '{subject} 注销后，{to} 仍列出该实例'}
+      text:
+        en: 'The provider had reconnected when a node failed. {to} kept its earlier connection for another {delayMs}, so the deregistration removed only one of two copies.'
+        zh: '提供者在某节点故障时重连过。{to} 又将其旧连接保留了 {delayMs}，因此注销只删除了两份副本中的一份。'
+      advice:
+        - en: 'Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.'
+          zh: '节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。'
+    # A registration or departure without a request.
+    provider:
+      title: distro
+      text: distro
+      advice: distro
   measures:
     delayAtMostMs: {en: 'delay at most', zh: '最大延迟'}
   false-positives:
@@ -56,6 +70,15 @@ sync-missing:
       advice:
         - en: 'Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.'
           zh: '节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。'
+    # A registration or departure without a request.
+    provider:
+      title: distro
+      text:
+        en: 'The instance registered or left on {from}. The list of {to} did not show that.'
+        zh: '该实例在 {from} 上注册或离开，但 {to} 的列表没有体现。'
+      advice:
+        - en: 'If {to} still does not show it, restart that node. For the reason, see the findings on sync and members.'
+          zh: '若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。'
   false-positives:
     - en: 'naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).'
       zh: '大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经同步，只是缺少对应的日志（log-loss）。'

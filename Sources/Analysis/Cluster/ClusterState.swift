@@ -51,6 +51,7 @@ package final class ClusterState {
   package internal(set) var marks = InstanceMarks()
   package private(set) var leaders = LeaderHistory()
   let registrations = RegistrationLog()
+  package var listings = ListingStore()
   /// The time before which a live run no longer has the lines to tell whether a listing was wrong.
   var historyBegin = Instant.distantPast
   let silentConnections = SilentConnections()

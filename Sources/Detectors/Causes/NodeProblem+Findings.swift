@@ -1,5 +1,5 @@
 package import Analysis
-package import Primitives
+import Primitives
 
 // Relates node problems to findings.
 extension NodeProblem {
@@ -40,26 +40,24 @@ extension NodeProblem {
 }
 
 extension NodeProblemFinder {
-  /// The index of the node problem that kept an operation from reaching `node`; nil if none fits.
+  /// The index of the node problem that kept a change from reaching a node; nil if none fits.
   package static func cause(
-    of lag: OperationEffect.Lag, on node: NodeID, after operation: Operation,
-    through channel: Channel, until end: Instant,
-    among problems: NodeProblemIndex
+    of delivery: Delivery, of change: Change, among problems: NodeProblemIndex
   ) -> Int? {
-    let all = problems.all
-    guard let span = operation.span else { return nil }
-    if let reconnectedAt = lag.reconnectedAt {
+    let (all, node, made) = (problems.all, delivery.node, change.made.upperBound)
+    let (channel, end) = (change.channel, delivery.from ?? made)
+    if let reconnectedAt = delivery.reconnectedAt {
       func last(begunBy time: Instant) -> Int? {
         all.indices.last { all[$0].began <= time && all[$0].blocksChanges }
       }
-      return last(begunBy: min(span.to, reconnectedAt + Tolerance.reconnectBeforeLoss))
-        ?? last(begunBy: span.to)
+      return last(begunBy: min(made, reconnectedAt + Tolerance.reconnectBeforeLoss))
+        ?? last(begunBy: made)
     }
-    let fitting = problems.blocking([.distro, .raft], at: span.to).filter {
-      all[$0].canDelay(channel) && all[$0].blockage.holdsUp(from: span.to, to: end)
+    let fitting = problems.blocking([.distro, .raft], at: made).filter {
+      all[$0].canDelay(channel) && all[$0].blockage.holdsUp(from: made, to: end)
     }
     return fitting.first { all[$0].nodes.contains(node) }
-      ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].blocksSync }
+      ?? fitting.first { all[$0].nodes.contains(change.origin) && all[$0].blocksSync }
       ?? fitting.first { all[$0].involves(anyOf: [node]) }
   }
 

@@ -3,9 +3,12 @@ import Primitives
 
 // Compares what each node listed with what the instance should have been.
 extension InstanceRecord {
-  func wrongListings(_ history: ClusterHistory) -> [WrongListing] {
+  /// `deliveries` has those of the requests that differ from their results, by id.
+  func wrongListings(_ deliveries: [Int: [Delivery]], _ history: ClusterHistory) -> [WrongListing] {
     tracks.indices.flatMap { index in
-      differences(on: index, history).compactMap { row(of: $0.kind, $0.period, on: index, history) }
+      differences(on: index, history).compactMap {
+        row(of: $0.kind, $0.period, on: index, deliveries, history)
+      }
     }
   }
 
@@ -60,6 +63,36 @@ extension InstanceRecord {
     }
   }
 
+  /// True if the logs prove that a node lacked a change when it was due.
+  func isProved(lackOf change: Change, on index: Int, _ history: ClusterHistory) -> Bool {
+    let from = change.made.upperBound
+    if change.kind.hides {
+      return isProved(.stale, from: from, by: .removalNotReceived, on: index, history)
+    }
+    let due = from + Tolerance.usualSync
+    let isServing = tracks[index].step(at: due).state != .unknown
+    if change.kind == .registration, isServing, difference(at: due, on: index) == nil {
+      return false
+    }
+    return isProved(.missing, from: from, by: .registrationNotReceived, on: index, history)
+  }
+
+  /// False if lost or unread lines may explain a difference that begins at `from`.
+  private func isProved(
+    _ kind: WrongListing.Kind, from: Instant, by mechanism: WrongListing.Mechanism, on index: Int,
+    _ history: ClusterHistory
+  ) -> Bool {
+    let isV1 = history.cluster.state(of: history.nodes[index].node).isV1(at: from)
+    let settled = from + Tolerance(isV1: isV1).lag
+    guard kind == .missing else {
+      return isShown(staleAt: settled, on: index, history)
+        && !mayBeWanted(at: from, mechanism, history)
+    }
+    // Without a file, only a fault shows that a registration failed to spread.
+    return !history.cluster.coverage.lacksNamingFile(from: from, to: settled)
+      || history.problems.borrowed.contains { $0.lasts(at: from) }
+  }
+
   /// True if a node's list can be trusted at `time`: a line shows the instance, or none is lost since the removal.
   private func isShown(staleAt time: Instant, on index: Int, _ history: ClusterHistory) -> Bool {
     // The size of a list identifies no instance while the lines about the others are lost.
@@ -84,7 +117,7 @@ extension InstanceRecord {
     let isOffline = stage.kind == .offline && mechanism == .cameBack
     let isDeregistered = stage.kind == .deregistered && life?.connections.isEmpty == true
     guard isOffline || isDeregistered, mechanism != .requestFailed,
-      !requests.contains(where: { $0.lostOfflineState != nil })
+      !requests.contains(where: { $0.fate.lostStateAt != nil })
     else { return false }
     if history.lives.knowledge.hasSleep(from: stage.since, to: time) { return true }
     // Heartbeats that never paused are those of another process at the same address.
@@ -132,7 +165,8 @@ extension InstanceRecord {
 
   /// The row for a difference; nil if Nacos's own timers allow for it.
   private func row(
-    of kind: WrongListing.Kind, _ period: Range<Instant>, on index: Int, _ history: ClusterHistory
+    of kind: WrongListing.Kind, _ period: Range<Instant>, on index: Int,
+    _ deliveries: [Int: [Delivery]], _ history: ClusterHistory
   ) -> WrongListing? {
     let (node, track) = (history.nodes[index].node, tracks[index])
     let (from, end) = (period.lowerBound, min(period.upperBound, history.moment))
@@ -153,14 +187,7 @@ extension InstanceRecord {
     if stages[from].kind == .offline, mechanism == .unknown, !state.hasV2Core, !state.hasDatum {
       return nil
     }
-    if kind == .stale {
-      guard isShown(staleAt: settled, on: index, history),
-        !mayBeWanted(at: from, mechanism, history)
-      else { return nil }
-    } else if history.cluster.coverage.lacksNamingFile(from: from, to: settled) {
-      // Only a fault then shows that a registration failed to spread.
-      guard history.problems.borrowed.contains(where: { $0.lasts(at: from) }) else { return nil }
-    }
+    guard isProved(kind, from: from, by: mechanism, on: index, history) else { return nil }
     var row = WrongListing(
       kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,
       mechanism: mechanism, origin: from, evidence: [])
@@ -169,12 +196,13 @@ extension InstanceRecord {
       ? removals.filter { $0.period.overlaps(period) }.map(\.operation)
       : [stages[from].operation].compactMap(\.self)
     let asked = requests.borrowed.filter { row.operations.contains($0.operation.id) }
-    let effects = asked.flatMap(\.effects).filter { $0.node == node }
-    if asked.first?.operation.identified ?? .proved < .likely || effects.first?.isDoubtful == true {
+    let delivered = asked.map { (deliveries[$0.operation.id] ?? $0.deliveries)[index] }
+    if asked.first?.operation.identified ?? .proved < .likely || delivered.first?.isDoubtful == true
+    {
       row.isCertain = false
     }
-    if mechanism == .cameBack, let findings = asked.first?.findings, !findings.isEmpty,
-      findings.allSatisfy({ $0.verdict < .likely })
+    if mechanism == .cameBack, asked.first?.fate.verdict ?? .proved < .likely,
+      asked.first?.deliveries.allSatisfy({ $0.lackedMs <= tolerance.late }) == true
     {
       row.isCertain = false
     }
@@ -184,7 +212,7 @@ extension InstanceRecord {
     }
     if life?.twinTimes.contains(where: { $0.contains(settled) }) == true { row.isCertain = false }
     if mechanism == .oldConnection {
-      row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
+      row.origin = holding?.replacedAt ?? delivered.compactMap(\.reconnectedAt).first ?? from
     }
     if mechanism == .oldStore { row.origin = settled }
     if mechanism == .droppedWhileAlive { row.drop = drop(at: from) }
@@ -225,11 +253,11 @@ extension InstanceRecord {
     }
     if let request = requests.first(where: { $0.operation.id == stage.operation }) {
       let hasFailed = request.operation.status >= 400 || request.operation.miss != nil
-      if hasFailed || request.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
+      if hasFailed || request.fate.hadNoEffect {
         return .requestFailed
       }
       // Distro never sent the removal that a registration had already replaced.
-      if request.effects.contains(where: { $0.reason == .overtaken }), stage.kind != .offline {
+      if request.deliveries.contains(where: { $0.reason == .overtaken }), stage.kind != .offline {
         return .cameBack
       }
     }

@@ -3,19 +3,13 @@ package import Primitives
 
 /// The history of one instance: what it should have been, and what each node listed.
 package struct InstanceRecord {
-  struct LastListing {
-    var step: ListingStep
-    /// The time at which its state began; nil if that is not known.
-    var since: Instant?
-    /// The node's last retained line about the instance.
-    var line: Citation?
-  }
-
   package var key: InstanceKey
   /// Nil if only requests and the sizes of lists show the instance.
   var life: ProviderLife?
   /// One for each server, in node order; they may be sparse (`ClusterHistory.withAllAbsences`).
   package var tracks: [ListingTrack]
+  /// The same with what a node held while it stood still: it served nobody then, but a change waited for it.
+  private(set) var tracksWithPauses: [ListingTrack] = []
   /// What each server last listed while its logs showed that, whether or not it still serves.
   let lastKnown: [LastListing]
   /// The ids of the writes to the instance, oldest first.
@@ -27,7 +21,7 @@ package struct InstanceRecord {
   /// The requests about the instance, oldest first.
   let requests: [OperationResult]
   /// Whether reports draw it even if no node listed it wrongly.
-  package var isArchived = false
+  package var isDrawn = false
   package var filterIndex: Int?
 
   /// `possibleOnlines` are the sorted times of the writes with an unlogged body that may have put the instance online.
@@ -43,10 +37,19 @@ package struct InstanceRecord {
         step.assume(.gone)
       }
       return LastListing(
-        step: step, since: listings.tracks[index].since,
-        line: listings.transitions[index].last?.evidence.last)
+        node: history.nodes[index].node, step: step, since: listings.tracks[index].since,
+        evidence: listings.transitions[index].last?.evidence.last)
     }
     tracks = history.whileServing(listings.tracks, life, isSparse: isSparse)
+    tracksWithPauses = zip(tracks, listings.tracks).map { served, whole in
+      var track = served
+      for pause in served.ranges(where: { $0.reason == .paused }) {
+        for known in whole.ranges(where: { $0.state != .unknown }) where known.overlaps(pause) {
+          track.replace(during: known.clamped(to: pause), with: whole)
+        }
+      }
+      return track
+    }
     stages = life?.stages ?? Steps(.init(.unknown))
     removals =
       RemovalPeriods(
@@ -124,5 +127,37 @@ package struct InstanceRecord {
       guard let request = byID[id], let stage = stage(of: request.operation) else { continue }
       stages.set(stage, from: period.lowerBound, to: period.upperBound)
     }
+  }
+}
+
+/// What one node last listed of an instance.
+struct LastListing {
+  let node: NodeID
+  let step: ListingStep
+  /// The time at which its state began; nil if that is not known.
+  let since: Instant?
+  /// The node's last list, or its last retained line about the instance.
+  var evidence: Citation?
+  /// True if the node's logs reveal offline instances, through pushed lists or 1.x data.
+  var logsOfflines = false
+  var mayBeRestored = false
+
+  var reason: ListingReason? { step.reason }
+
+  /// Nil if unknown.
+  var isShown: Bool? {
+    switch reason {
+    case _ where mayBeRestored: nil
+    // A request that timed out is not known to have changed anything.
+    case .failedWrite: true
+    case .neverRegistered: false
+    default: step.state.isListed
+    }
+  }
+
+  /// False if the instance has left the node, or none of its lines shows it any more.
+  var isHeld: Bool {
+    step.state != .gone
+      && ![.beforeLogs, .neverRegistered, .noNamingLog, .unnamedDeparture].contains(reason)
   }
 }

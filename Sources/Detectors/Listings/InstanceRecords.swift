@@ -14,10 +14,9 @@ package final class InstanceRecords {
   }
 
   package let history: ClusterHistory
-  /// The archived instances, sorted by name.
-  let archived: [HistoryArchive.Entry]
+  let store: ListingStore
   let results: [OperationResult]
-  private let archiveIndices: [InstanceKey: Int]
+
   /// The indices in `results` of the requests that may be about a place.
   private var resultsByPlace: [Place: [Int]] = [:]
   /// Callers go service by service, so that each is replayed once.
@@ -26,14 +25,10 @@ package final class InstanceRecords {
   private var cluster: ClusterState { history.cluster }
 
   package init(
-    _ history: ClusterHistory, archive: HistoryArchive = HistoryArchive(),
+    _ history: ClusterHistory, store: ListingStore = ListingStore(),
     _ results: [OperationResult] = []
   ) {
-    (self.history, self.results) = (history, results)
-    let archived = archive.entries(history.cluster)
-    self.archived = archived
-    archiveIndices = Dictionary(
-      uniqueKeysWithValues: archived.indices.map { (archived[$0].key, $0) })
+    (self.history, self.store, self.results) = (history, store, results)
     for index in results.indices {
       let places = results.borrowed.withElement(at: index) { result in
         [place(Finding.Subject(result.operation))]
@@ -49,7 +44,7 @@ package final class InstanceRecords {
 
   private init(_ history: ClusterHistory, like other: InstanceRecords) {
     (self.history, results, resultsByPlace) = (history, other.results, other.resultsByPlace)
-    (archived, archiveIndices) = (other.archived, other.archiveIndices)
+    store = other.store
   }
 
   /// The same records with caches of their own, for another thread.
@@ -118,19 +113,14 @@ package final class InstanceRecords {
     possibleOnlines: [Instant] = []
   ) -> InstanceRecord {
     var whole = replayed
-    let entry = archiveIndices[replayed.key].map { archived[$0] }
-    if let entry {
-      whole.tracks = entry.tracks(extendedBy: replayed, cluster)
-    } else {
-      whole.tracks = zip(cluster.servers, replayed.tracks).map { node, recent in
-        history.joining(track(on: node, from: requests), recent, of: replayed.key.service)
-      }
-    }
+    let entry = store.entries[replayed.key]
+    let unnamed = requests.first.flatMap { $0.operation.kind == .write ? $0.operation.id : nil }
+    whole.tracks = store.tracks(continuedBy: replayed, request: unnamed, cluster)
     history.complete(&whole, in: service(replayed.key.service), life)
     var made = InstanceRecord(
       whole, life, requests: requests, possibleOnlines: possibleOnlines, history,
-      isSparse: entry == nil)
-    (made.isArchived, made.filterIndex) = (entry != nil, entry?.filterIndex)
+      isSparse: entry?.isDrawn != true)
+    (made.isDrawn, made.filterIndex) = (entry?.isDrawn == true, entry?.filterIndex)
     return made
   }
 
@@ -155,31 +145,28 @@ package final class InstanceRecords {
       ? names.ip(instance) == key.host : names.address(instance) == key.address
   }
 
-  /// What remains of the replays of an instance that the archive lacks: the effects of its requests.
-  private func track(on node: NodeID, from requests: [OperationResult]) -> ListingTrack {
-    var track = ListingTrack(unknown: .beforeLogs)
-    for request in requests {
-      guard let span = request.operation.span,
-        let effect = request.effects.first(where: { $0.node == node })
-      else { continue }
-      let windowEnd = cluster.windowEnd(request.operation)
-      let end = windowEnd < history.moment ? windowEnd : .distantFuture
-      let isOffline = request.operation.kind == .offline || request.operation.isUnnamedOffline
-      if let applied = effect.lag?.until ?? effect.from, effect.state == .applied, isOffline {
-        track.change(from: applied, to: end) { $0.assume(.offline) }
-      }
-      if let lag = effect.lag {
-        track.change(from: span.to, to: lag.until ?? end) {
-          $0.assume(
-            .online, lag.isCertain ? .inferred : .presumed,
-            because: lag.isHeldTwice ? .heldTwice : .notApplied)
-          $0.evidence = effect.evidence
-        }
-      }
-      if let back = effect.back {
-        track.change(from: back.from, to: effect.backEnded?.from ?? end) { $0.assume(.online) }
-      }
+  /// What each running node that logged the service last listed of a request's target, in node order.
+  ///
+  /// A node that lacks the request still counts after the connection to it is lost.
+  func lastListings(after operation: Operation, pendingOn pending: [NodeID] = []) -> [LastListing] {
+    let (target, service, end) = (
+      record(ofTarget: operation), service(operation.service), history.moment
+    )
+    let since = min(operation.span?.from ?? end, end)
+    return service.replays.compactMap { replay in
+      let index = Int(replay.node.rawValue) - 1
+      guard
+        history.nodes[index].isRunning(at: end)
+          || pending.contains(replay.node) && cluster.isDisconnected(replay.node, at: end)
+      else { return nil }
+      var last = target.lastKnown[index]
+      let list = service.lastList(
+        on: index, in: since...max(since, min(end, operation.closedAt ?? end)))
+      last.evidence = list?.line ?? last.evidence
+      last.logsOfflines = replay.state.delivered >= 0 || replay.isV1
+      // A restarted node restores persistent instances without a line.
+      last.mayBeRestored = operation.miss == .kind && replay.namesNoPublisher
+      return last
     }
-    return track
   }
 }

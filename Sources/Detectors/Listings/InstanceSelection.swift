@@ -4,7 +4,7 @@ import Primitives
 /// The instances of one service that get a record.
 struct InstanceSelection {
   let service: ServiceID
-  var archived: [InstanceKey] = []
+  var drawn: [InstanceKey] = []
   var askedLives: [ProviderLife] = []
   var askedKeys: [InstanceKey] = []
   var unusualSites: [ProviderLives.Site] = []
@@ -20,7 +20,7 @@ struct InstanceSelection {
     func select(_ service: ServiceID, _ add: (inout Self) -> Void) {
       add(&all[service, default: Self(service: service)])
     }
-    for entry in source.archived { select(entry.key.service) { $0.archived.append(entry.key) } }
+    for key in source.store.drawnKeys(names) { select(key.service) { $0.drawn.append(key) } }
     if let isAsked {
       for life in lives.lives(where: isAsked) {
         select(life.key.service) { $0.askedLives.append(life) }
@@ -32,7 +32,9 @@ struct InstanceSelection {
     }
     for (service, sites) in lives.unusualSites() { select(service) { $0.unusualSites = sites } }
     for result in source.results
-    where result.effects.borrowed.contains(where: { $0.lag != nil || $0.back != nil }) {
+    where result.deliveries.borrowed.contains(where: {
+      $0.lackedMs > Tolerance.usualSync || $0.back != nil
+    }) {
       select(result.operation.service) { $0.requests.append(result) }
     }
     for row in source.history.rowsOfFailedBatches {

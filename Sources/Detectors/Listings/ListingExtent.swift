@@ -96,9 +96,12 @@ final class ListingExtent {
   private func unnamedCount(
     on node: NodeID, at time: Instant, in lists: [PushedList], besides members: ServiceMembers
   ) -> Int? {
-    let isComplete = cluster.servers.contains {
-      cluster.coverage.showsAllRegistrations(on: $0, at: time)
-        && !cluster.state(of: $0).isV1(at: time)
+    let isComplete = cluster.servers.enumerated().contains { index, node in
+      let isLogged =
+        cluster.coverage.showsAllRegistrations(on: node, at: time)
+        || history.lives.knowledge.showsEverything(on: index, at: time)
+          && history.nodes[index].isRunning(at: time)
+      return isLogged && !cluster.state(of: node).isV1(at: time)
     }
     if isComplete { return 0 }
     // Named instances are counted if they may have been in a list, so each surplus is a lower bound.

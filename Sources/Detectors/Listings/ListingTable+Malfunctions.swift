@@ -4,8 +4,8 @@ import Primitives
 // The parts of Nacos that the histories show not to work.
 extension ListingTable {
   /// The findings about them; `others` has the lost members.
-  package func malfunctions(besides others: [Finding]) -> [Finding] {
-    deadConnections + failedCopies + lateSyncs(besides: others)
+  package func malfunctions(besides others: [Finding], _ results: [OperationResult]) -> [Finding] {
+    deadConnections + failedCopies + lateSyncs(besides: others, results)
   }
 
   /// The findings without those about whose lines one of the `malfunctions` says more.
@@ -111,8 +111,49 @@ extension ListingTable {
   /// The fewest late changes that say more about the nodes than about one client.
   private static let minLateCount = 3
 
-  private func lateSyncs(besides others: [Finding]) -> [Finding] {
-    NodeProblemFinder.runs(of: lateChanges, maxGapMs: Tolerance.retryGap).compactMap { run in
+  /// A finding for each delivery through Distro that took longer than a retry and a verification between sound nodes.
+  private func slowDeliveries(_ results: [OperationResult]) -> [Finding] {
+    let faults = cluster.servers.map { node in
+      let own = history.problems.filter { $0.nodes.contains(node) && !$0.isMild }
+      return PeriodSet(closed: own.compactMap { $0.blockage.window(for: [.distro, .logs]) })
+    }
+    var all: [Finding] = []
+    func add(_ deliveries: [Delivery], from line: Citation, isOfConnection: Bool) {
+      let isV1 = cluster.nodes[Int(line.node.rawValue)].isV1(at: line.at)
+      let due = line.at + Tolerance(isV1: isV1).split
+      func isSound(_ node: NodeID) -> Bool {
+        let index = Int(node.rawValue) - 1
+        return !faults[index].overlaps(from: line.at, through: due)
+          && history.nodes[index].isMember(at: due) && history.nodes[index].isRunning(at: due)
+      }
+      // If the origin itself was late, the sync is not to blame.
+      guard deliveries[Int(line.node.rawValue) - 1].lackedMs <= Tolerance.usualSync else { return }
+      // From 2.0 on, a node does not send an HTTP instance for which it is not responsible.
+      for delivery in deliveries where (isV1 || isOfConnection) && delivery.node != line.node {
+        guard line.at + delivery.lackedMs > due, delivery.isCertain, delivery.reconnectedAt == nil,
+          delivery.to != nil || delivery.isOngoing, isSound(delivery.node), isSound(line.node)
+        else { continue }
+        all.append(
+          Finding(
+            rule: .syncBehind, severity: .critical, verdict: .likely, began: line.at,
+            ended: delivery.from ?? history.moment, healed: !delivery.isOngoing, from: line.node,
+            affected: [line.node, delivery.node], evidence: [line] + delivery.evidence.prefix(1),
+            opener: line))
+      }
+    }
+    changes.borrowed.visit { add($0.deliveries, from: $0.line, isOfConnection: !$0.client.isNone) }
+    // The earlier connection of a provider that has reconnected stays until it expires.
+    for result in results
+    where result.operation.via == .grpc && cluster.reconnectTime(of: result.operation.client) == nil
+    {
+      add(result.deliveries, from: Citation(result.operation.opener), isOfConnection: true)
+    }
+    return all
+  }
+
+  private func lateSyncs(besides others: [Finding], _ results: [OperationResult]) -> [Finding] {
+    NodeProblemFinder.runs(of: slowDeliveries(results), maxGapMs: Tolerance.retryGap).compactMap {
+      run in
       let count = Set(run.map(\.opener)).count
       guard count >= Self.minLateCount, run.contains(where: { $0.healed == true }) else {
         return nil

@@ -1,7 +1,7 @@
 package import Analysis
 package import Primitives
 
-/// Every wrong listing of the instances that are not routine or were asked about.
+/// Every delivery and wrong listing of the instances that are not routine or were asked about.
 package final class ListingTable {
   typealias Place = InstanceRecords.Place
 
@@ -15,8 +15,11 @@ package final class ListingTable {
   let drops: [DroppedInstance]
   /// The services that have no healthy instance at the end without the dropped ones.
   let emptiedServices: Set<ServiceID>
-  /// A finding for each change that took longer than a retry and a verification from one sound node to another.
-  let lateChanges: [Finding]
+  /// The registrations and departures that some node did not show in the usual time.
+  let changes: [ProviderChange]
+  /// The deliveries that the whole tracks have completed, by the id of their request.
+  let deliveries: [Int: [Delivery]]
+
   /// Sorted by name.
   private let drawable: [ServiceListings.Drawable]
 
@@ -41,23 +44,33 @@ package final class ListingTable {
     omittedRowCount = services.reduce(0) { $0 + $1.omittedRowCount }
     drops = services.flatMap(\.drops).sorted(on: { $0.since }, by: <)
     emptiedServices = Set(services.filter(\.isEmptied).map(\.service))
-    lateChanges = services.flatMap(\.lateChanges)
+    changes = services.flatMap(\.changes)
+    deliveries = Dictionary(firstOf: services.flatMap { $0.deliveries.map { ($0, $1) } })
+
     drawable = services.flatMap(\.drawable)
   }
 
-  /// The records of the archived instances and of those in `keys` that have a row, sorted by name.
+  /// The records of the drawn instances and of those in `keys` that have a row, sorted by name.
   ///
   /// The others are built again, because the records of a day with faults take more memory than its report.
-  package func records(archivedOrIn keys: Set<InstanceKey>) -> [InstanceRecord] {
+  package func records(drawnOrIn keys: Set<InstanceKey>) -> [InstanceRecord] {
     drawable.compactMap { instance in
       switch instance {
-      case .archived(let record): return record
+      case .drawn(let record): return record
       case .wrong(let key, let site):
         guard keys.contains(key) else { return nil }
         let life = site.flatMap { history.lives.lives(at: $0).first { $0.key == key } }
         return source.record(of: key, life ?? history.lives.life(of: key))
       }
     }
+  }
+
+  /// Calls `body` for each registration and departure without a request; routine ones only if they can be over `limitMs` late.
+  package func eachChange(over limitMs: Int64 = 0, _ body: (ProviderChange) -> Void) {
+    changes.borrowed.visit(body)
+    history.eachRoutineChange(
+      minDelayMs: max(0, limitMs - Tolerance.listWindow.lowerBound),
+      except: Set(changes.borrowed.map { $0.line.ref }), body)
   }
 
   func place(_ subject: Finding.Subject) -> Place { source.place(subject) }

@@ -3,12 +3,6 @@ import Primitives
 
 /// Decides for how long each offline and removal of one instance was in force.
 struct RemovalPeriods {
-  /// The rules that report an instance that reappeared when it should not have.
-  private static let reappearanceRules: Set<Rule> = [
-    .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
-    .offlineLostInBurst, .undoneByPeer,
-  ]
-
   let cluster: ClusterState
   let life: ProviderLife?
   let tracks: [ListingTrack]
@@ -21,7 +15,9 @@ struct RemovalPeriods {
   var all: [(operation: Int, period: Range<Instant>)] {
     requests.indices.compactMap { place in
       let operation = requests[place].operation
-      guard operation.kind.hides || operation.isUnnamedOffline, let from = operation.span?.to else {
+      guard operation.kind.hides || operation.isUnnamedOffline,
+        let from = operation.span.map(requests[place].deliveries.executionEnd)
+      else {
         return nil
       }
       let end = end(ofRemovalAt: place, possibleOnline: possibleOnlines.first { $0 > from })
@@ -29,7 +25,7 @@ struct RemovalPeriods {
     }
   }
 
-  /// A provider that leaves and registers again is normal, unless a rule reports it.
+  /// A provider that leaves and registers again is normal, unless that undid the request.
   ///
   /// That also ends an earlier offline, unless a node has kept it.
   private func end(ofRemovalAt place: Int, possibleOnline: Instant?) -> Instant {
@@ -38,7 +34,7 @@ struct RemovalPeriods {
       $0.operation.status < 400 && $0.operation.miss == nil
     }
     let isOffline = request.operation.kind == .offline
-    let removal = later.first { $0.operation.kind.isRemoval && !isUndone($0) }
+    let removal = later.first { $0.operation.kind.isRemoval && !$0.fate.isUndone }
     // A request that failed left no state for a new process to inherit.
     let isKeptByNacos = isOffline && request.operation.status < 400
     var back = [
@@ -50,14 +46,19 @@ struct RemovalPeriods {
         track.step(at: at).state == .offline
           || track.steps.contains { $0.state == .offline && (at...due).contains($0.from) }
       }
-      // Only a notice reports a new pod at the same address.
-      if isKept || isUndone(request, atLeast: .warning) { back = nil }
+      // A new pod at the same address does no harm.
+      if isKept || request.fate.isHarmful { back = nil }
     }
     let online = later.first { $0.operation.kind == .online }?.operation.span?.from
     // The old list of a node that never got the offline explains a return better.
-    let isLost = request.effects.contains { $0.lag?.isCertain == true && $0.state != .applied }
+    let due = (request.operation.span?.to ?? request.operation.opener.at) + Tolerance().lag
+    let isLost = tracks.contains { track in
+      let step = track.step(at: due)
+      return step.isBehind && step.state == .online
+        && track.listingEnd(after: due)?.state != .offline
+    }
     let unseen =
-      isOffline && !isUndone(request) && !isLost
+      isOffline && !request.fate.isUndone && !isLost
       ? request.operation.span.flatMap { unexplainedReturn(after: $0.from) } : nil
     return [online, possibleOnline, unseen, back].compactMap(\.self).min() ?? .distantFuture
   }
@@ -75,7 +76,7 @@ struct RemovalPeriods {
     }
   }
 
-  /// When the provider registered again after a request, other than by a reappearance that a rule reports.
+  /// When the provider registered again after a request, other than by a return that undid it.
   private func providerReturn(after request: OperationResult) -> Instant? {
     let operation = request.operation
     if operation.closedBy == .register { return operation.closedAt }
@@ -86,7 +87,7 @@ struct RemovalPeriods {
     }
     if hasRunningSuccessor(operation, at: span.to) { return span.from }
     // The rules look no further than the window.
-    let earliest = isUndone(request) ? span.to + OperationStore.window : span.from
+    let earliest = request.fate.isUndone ? span.to + OperationStore.window : span.from
     return [
       cluster.registrationTimes(after: operation.id).first { $0 >= earliest },
       arrival(after: earliest, span),
@@ -114,7 +115,4 @@ struct RemovalPeriods {
     }.min()
   }
 
-  private func isUndone(_ result: OperationResult, atLeast severity: Severity = .notice) -> Bool {
-    result.findings.contains { $0.severity >= severity && Self.reappearanceRules.contains($0.rule) }
-  }
 }

@@ -5,7 +5,7 @@ import Primitives
 struct ServiceListings {
   /// An instance whose history a report may draw.
   enum Drawable {
-    case archived(InstanceRecord)
+    case drawn(InstanceRecord)
     /// Without a site, the key itself finds the life of the provider.
     case wrong(InstanceKey, ProviderLives.Site?)
   }
@@ -15,7 +15,9 @@ struct ServiceListings {
   var rows: [WrongListing] = []
   var batchRows: [WrongListing] = []
   var drops: [DroppedInstance] = []
-  var lateChanges: [Finding] = []
+  var changes: [ProviderChange] = []
+  /// The deliveries that the whole tracks have completed, by the id of their request.
+  var deliveries: [Int: [Delivery]] = [:]
   var drawable: [Drawable] = []
   var omittedRowCount = 0
   /// True if the service has no healthy instance at the end without the dropped ones.
@@ -33,7 +35,6 @@ final class ServiceJudge {
   private let source: InstanceRecords
   private let history: ClusterHistory
   private lazy var extent = ListingExtent(history)
-  private lazy var lateChanges = LateChanges(history)
 
   init(_ source: InstanceRecords) { (self.source, history) = (source, source.history) }
 
@@ -49,20 +50,22 @@ final class ServiceJudge {
     var rows: [WrongListing] = []
     var tracks: [InstanceKey: [ListingTrack]] = [:]
     built.borrowed.visit { built in
-      var own = built.record.wrongListings(history)
+      let deliveries = built.record.completedDeliveries(history)
+      listings.deliveries.merge(deliveries) { $1 }
+      var own = built.record.wrongListings(deliveries, history)
       listings.omittedRowCount += Self.removeOldRepeats(from: &own)
       rows += own
       if let drop = DroppedInstance(built.record, history) { listings.drops.append(drop) }
       guard let life = built.record.life else { return }
-      listings.lateChanges += lateChanges.findings(of: life)
+      listings.changes += built.record.providerChanges(history)
       if tracks[life.key] == nil { tracks[life.key] = built.record.tracks }
     }
     rows = Self.withoutSecondViews(rows)
     let wrongKeys = Set(rows.borrowed.map { $0.key })
     built.borrowed.visit { record, site in
       guard record.key.client.isNone, !record.key.host.isNone else { return }
-      if record.isArchived {
-        listings.drawable.append(.archived(record))
+      if record.isDrawn {
+        listings.drawable.append(.drawn(record))
       } else if wrongKeys.contains(record.key) {
         listings.drawable.append(.wrong(record.key, site))
       }
@@ -92,10 +95,10 @@ final class ServiceJudge {
     ) {
       guard keys.insert(life?.key ?? key).inserted else { return }
       var record = source.record(of: key, life)
-      if isDrawn { record.isArchived = true }
+      if isDrawn { record.isDrawn = true }
       append(record, at: site)
     }
-    for key in selection.archived { add(key, lives.life(of: key)) }
+    for key in selection.drawn { add(key, lives.life(of: key)) }
     for life in selection.askedLives { add(life.key, life, isDrawn: !life.sharesHost) }
     for key in selection.askedKeys { add(key, lives.life(of: key), isDrawn: true) }
     for site in selection.unusualSites {

@@ -19,16 +19,10 @@ extension Finding {
 }
 
 extension OperationResult {
-  /// The result in which a node without a line about the change is unknown instead of behind.
+  /// The result without the findings that rest on a missing line.
   package var withoutSilence: OperationResult {
-    let known = effects.map { effect in
-      guard effect.isBehind || effect.isLagging else { return effect }
-      var unknown = effect
-      (unknown.state, unknown.reason, unknown.lag) = (.notEvaluable, .noLog, nil)
-      return unknown
-    }
-    return OperationResult(
-      operation: operation, effects: known, differential: differential,
-      findings: findings.filter { !$0.restsOnSilence }, heartbeats: heartbeats)
+    OperationResult(
+      operation: operation, deliveries: deliveries, differential: differential,
+      findings: findings.filter { !$0.restsOnSilence }, fate: fate, heartbeats: heartbeats)
   }
 }

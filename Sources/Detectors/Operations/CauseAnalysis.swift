@@ -34,7 +34,7 @@ struct CauseAnalysis {
 
   var operation: Operation { facts.operation }
   var isOffline: Bool { operation.kind == .offline }
-  var returned: [OperationEffect] { facts.returned }
+  var returned: [Delivery] { facts.returned }
   /// True if several instances share the gRPC client's IP address, so that the one that returns may be a different one.
   ///
   /// The client's lines do not name a port.
@@ -47,6 +47,8 @@ struct CauseAnalysis {
   let isPublishedByItself: Bool
   /// How certain it is that the offline record expired while the instance was registered; nil without evidence.
   let wasThere: Certainty?
+  /// The cause `sync`, if a node was late or never showed the change.
+  let missedChange: CandidateCause?
   var backEvidence: [Citation] { returned.flatMap { $0.back?.evidence ?? [] } }
 
   /// The last HTTP registration between the operation and the instance's reappearance.
@@ -300,36 +302,24 @@ extension CauseAnalysis {
   var sync: CandidateCause {
     let name = CandidateCause.Name.sync
     if operation.status >= 400 { return afterFailure(name, .notEvaluable) }
-    if let worst = facts.late.max(by: { ($0.delayLow ?? 0) < ($1.delayLow ?? 0) }) {
-      let sure: Certainty = operation.identified == .proved ? .proved : .likely
-      return CandidateCause(
-        name, sure, .lateOnNode, node: worst.node, number: worst.delayLow ?? 0,
-        evidence: worst.evidence + stuck)
+    if var missed = missedChange {
+      missed.evidence += stuck
+      return missed
     }
-    if let missing = facts.missing.first {
-      return CandidateCause(
-        name, .likely, .neverOnNode, node: missing.node, evidence: missing.evidence + stuck)
-    }
-    if let left = facts.effects.first(where: {
-      $0.state == .notApplied && ($0.reason == .left || $0.reason == .expired)
-    }), facts.isApplied {
-      return CandidateCause(
-        name, .likely, .leftAnotherWay, node: left.node, evidence: left.evidence + stuck)
-    }
-    if let maybe = facts.effects.first(where: {
+    if let maybe = facts.deliveries.first(where: {
       $0.state == .applied && ($0.delayHigh ?? 0) > facts.limit + Tolerance.listRebuild
     }) {
       return CandidateCause(
         name, .possible, .maybeLateOnNode, node: maybe.node, number: maybe.delayHigh ?? 0,
         evidence: maybe.evidence)
     }
-    if facts.effects.allSatisfy({ $0.state == .notEvaluable }) {
+    if facts.deliveries.allSatisfy({ $0.state == .notEvaluable }) {
       return CandidateCause(name, .notEvaluable, .noEvidenceAnywhere)
     }
     if let silent = facts.unlisted.first {
       return CandidateCause(name, .possible, .noListInTime, node: silent)
     }
-    if let blind = facts.effects.first(where: { $0.state == .notEvaluable }) {
+    if let blind = facts.deliveries.first(where: { $0.state == .notEvaluable }) {
       return CandidateCause(name, .notEvaluable, .noEvidenceOnNodes, node: blind.node)
     }
     if facts.unreadMembers > 0 {
@@ -389,7 +379,7 @@ extension CauseAnalysis {
       return CandidateCause(
         name, twin.isSeen ? .likely : .possible, .twinHeld, node: facts.span.node)
     }
-    if facts.effects.contains(where: { $0.state == .notApplied || $0.reason == .absent }) {
+    if facts.deliveries.contains(where: { $0.state == .notApplied || $0.reason == .absent }) {
       return CandidateCause(name, .possible, .targetMayDiffer)
     }
     return CandidateCause(name, .notEvaluable, .noEvidenceAnywhere)

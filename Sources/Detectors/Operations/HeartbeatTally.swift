@@ -82,7 +82,7 @@ extension OperationResult {
       findings[index].evidence = [Citation(operation.opener)] + tally.evidence
     }
     return OperationResult(
-      operation: operation, effects: effects, differential: differential, findings: findings,
-      heartbeats: tally)
+      operation: operation, deliveries: deliveries, differential: differential, findings: findings,
+      fate: fate, heartbeats: tally)
   }
 }

@@ -80,7 +80,7 @@ extension OperationFacts {
     guard operation.kind == .deregister, isByLibrary, operation.miss == nil else { return nil }
     let registered = clusterState.registrationTimes(after: operation.id).first
     // If no node shows the removal in time, it failed, or a registration in an unread log replaced it.
-    let isShown = effects.contains {
+    let isShown = deliveries.contains {
       $0.state == .unchanged || $0.state == .applied && $0.delayLow ?? 0 <= limit
     }
     guard let back = isShown ? registered : min(registered ?? span.to, span.to) else { return nil }

@@ -14,8 +14,8 @@ final class OperationFacts {
   let span: Operation.ProcessingPeriod
   /// The replay of the operation's service on each node; empty for a routine operation.
   let replays: [ServiceReplay]
-  private(set) var effects: [OperationEffect]
-  /// The time until which the operation's effects are tracked.
+  private(set) var deliveries: [Delivery]
+  /// The end of the operation's window.
   var end: Instant
   /// Beats of the instance that began after the operation ended, oldest first.
   var beats: [HeartbeatCollector.ObservedHeartbeat] = []
@@ -27,9 +27,9 @@ final class OperationFacts {
   private(set) var providerReturn: Instant?
   /// True if the heartbeats of a running process undid a deregistration.
   private(set) var isStillRunning = false
-  /// The `Remove expired metadata` lines for this instance while the operation's effects were tracked.
+  /// The `Remove expired metadata` lines for this instance within the window.
   var forgotten: [RecentEvents.LoggedNodeEvent] = []
-  /// Removals of the instance for missing heartbeats while the operation's effects were tracked.
+  /// Removals of the instance for missing heartbeats within the window.
   var expiries: [RecentEvents.LoggedNodeEvent] = []
   /// Changes of the member list within 30 s of the operation.
   var memberChanges: [Membership.MemberListChange] = []
@@ -38,25 +38,25 @@ final class OperationFacts {
   /// Every access log (for gRPC, the log of the node with the connection) must cover the time until the return, with no
   /// unidentified write before it.
   var requestsAreKnown = true
-  /// The operation's effects on those nodes that listed the instance again.
-  private(set) var returned: [OperationEffect] = []
-  /// The effects that were applied late, even by the lowest estimate of their delay.
-  private(set) var late: [OperationEffect] = []
-  /// Nodes whose later lists still show the old state although others changed.
-  private(set) var missing: [OperationEffect] = []
+  /// The deliveries to those nodes that listed the instance again.
+  private(set) var returned: [Delivery] = []
+  /// True if some node was late or never showed the change.
+  var isLate: Bool { deliveries.contains { $0.lackedMs > limit } }
   /// The time at which the instance first reappeared, if it did.
   var firstReturn: Instant? { returned.compactMap { $0.back?.changedAt }.min() }
-  /// How certain it is that the effects are those of one instance; a connection's own lines name it exactly.
+  /// How certain it is that the deliveries are those of one instance; a connection's own lines name it exactly.
   var identified: Certainty {
     let isExact =
       operation.via == .grpc && returned.isEmpty
-      && !effects.contains { $0.lag?.isHeldTwice == true }
+      && deliveries.allSatisfy { $0.reconnectedAt == nil }
     return isHostDoubtful && !isExact ? .possible : operation.identified
   }
   /// True if any node applied the operation.
-  var isApplied: Bool { effects.contains { $0.state == .applied } }
+  var isApplied: Bool { deliveries.contains { $0.state == .applied } }
   /// True if the instance was registered again so soon that some node never removed it.
-  var isOvertaken: Bool { operation.kind.isRemoval && effects.contains { $0.reason == .overtaken } }
+  var isOvertaken: Bool {
+    operation.kind.isRemoval && deliveries.contains { $0.reason == .overtaken }
+  }
   let isV1: Bool
   let isStandalone: Bool
   let channel: Channel
@@ -86,13 +86,13 @@ final class OperationFacts {
     let size = operation.opener.responseSize
     guard operation.api >= 2, operation.status == 200, size > 0, size != 42, size != 53,
       operation.via != .grpc,
-      !effects.contains(where: { $0.state == .applied || $0.reason == .already })
+      !deliveries.contains(where: { $0.state == .applied || $0.reason == .already })
     else { return nil }
     return size
   }
   /// True if no node's logs show whether the instance came back.
   var isBlind: Bool {
-    isReturnUnseen || effects.allSatisfy { $0.state == .notEvaluable && $0.back == nil }
+    isReturnUnseen || deliveries.allSatisfy { $0.state == .notEvaluable && $0.back == nil }
   }
   /// True if the logs that show the operation all end too early to show the instance reappearing.
   private(set) var isReturnUnseen = false
@@ -103,16 +103,16 @@ final class OperationFacts {
 
   private(set) lazy var tally = HeartbeatTally(self)
 
-  /// Gathers the evidence for an operation, given its effects and the replays that they were read from.
+  /// Gathers the evidence for an operation, given its deliveries and the replays that they were read from.
   init?(
-    _ operation: Operation, _ watch: HeartbeatCollector?, effects found: [OperationEffect],
+    _ operation: Operation, _ watch: HeartbeatCollector?, deliveries found: [Delivery],
     replays: [ServiceReplay],
     _ clusterState: ClusterState
   ) {
     guard let span = operation.span else { return nil }
     self.operation = operation
     self.span = span
-    (effects, self.replays) = (found, replays)
+    (deliveries, self.replays) = (found, replays)
     isV1 = clusterState.state(of: span.node).isV1(at: span.from)
     isStandalone = clusterState.isStandalone
     channel = clusterState.channel(of: operation)
@@ -124,7 +124,7 @@ final class OperationFacts {
       operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
     hasAccess = clusterState.servers.contains { clusterState.coverage.has(.access, on: $0) }
     end = min(clusterState.windowEnd(operation), clusterState.now)
-    let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
+    let lastChange = deliveries.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
     unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
     hasAllAccess = isAccessRead(
       until: min(end, span.to + 2 * NacosTiming.beatInterval), clusterState)
@@ -132,14 +132,9 @@ final class OperationFacts {
     memberChanges = clusterState.membership.changed(
       from: span.from - Tolerance.ownerChange, to: span.to + Tolerance.ownerChange)
     if operation.kind.isRemoval { endAtProviderReturn(clusterState) }
-    returned = effects.filter { $0.back != nil }
-    late = effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
-    let isChanged = effects.contains { $0.state == .applied || $0.state == .unchanged }
-    missing = effects.filter {
-      $0.isBehind && (isChanged || $0.isLagging || $0.lag?.isHeldTwice == true)
-    }
+    returned = deliveries.filter { $0.back != nil }
     requestsAreKnown = areRequestsKnown(clusterState)
-    let judged = effects.filter { $0.state != .notEvaluable }
+    let judged = deliveries.filter { $0.state != .notEvaluable }
     isReturnUnseen =
       returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, clusterState) }
     if operation.kind == .offline {
@@ -150,7 +145,7 @@ final class OperationFacts {
         ).isComplete
       }
     }
-    if !missing.isEmpty || !returned.isEmpty || effects.contains(where: { $0.lag != nil }) {
+    if isLate || !returned.isEmpty {
       isHostDoubtful =
         operation.instance.isNone
         && clusterState.mayBeProxy(clusterState.names.ip(operation.client))
@@ -174,30 +169,30 @@ final class OperationFacts {
   private func withoutList(_ clusterState: ClusterState) -> [NodeID] {
     guard !isV1, operation.kind == .offline || operation.kind == .online, operation.status < 400
     else { return [] }
-    return effects.filter { effect in
-      effect.reason == .noPush
+    return deliveries.filter { delivery in
+      delivery.reason == .noPush
         && replays.contains {
-          $0.node == effect.node
+          $0.node == delivery.node
             && ($0.base.delivered >= 0 || $0.lists.first?.at ?? span.from < span.from)
         }
         && clusterState.coverage.shows(
-          .namingPush, on: effect.node, from: span.from, to: span.to + Tolerance(isV1: isV1).lag
+          .namingPush, on: delivery.node, from: span.from, to: span.to + Tolerance(isV1: isV1).lag
         ).isComplete
     }.map(\.node)
   }
 
   /// True if a node's logs cannot show a reappearance: they end before the others, or have a new registration without a
   /// pushed list.
-  private func endsEarly(_ effect: OperationEffect, _ clusterState: ClusterState) -> Bool {
+  private func endsEarly(_ delivery: Delivery, _ clusterState: ClusterState) -> Bool {
     // All nodes log client changes in naming-server.log within seconds of each other.
     let (coverage, margin) = (clusterState.coverage, Self.logEndMarginMs)
-    if coverage.endsBeforePeers(.namingServer, on: effect.node, by: margin),
-      !coverage.shows(.namingServer, on: effect.node, at: end - margin, proof: .end).isComplete
+    if coverage.endsBeforePeers(.namingServer, on: delivery.node, by: margin),
+      !coverage.shows(.namingServer, on: delivery.node, at: end - margin, proof: .end).isComplete
     {
       return true
     }
     guard operation.kind == .offline, !isV1,
-      let replay = replays.first(where: { $0.node == effect.node }),
+      let replay = replays.first(where: { $0.node == delivery.node }),
       let again = replay.unlisted(operation, clusterState.names)
     else { return false }
     // With a subscriber, a list would have followed within a second.
@@ -258,23 +253,24 @@ final class OperationFacts {
 
   /// Ends a removal once its provider registers again.
   ///
-  /// After the provider's own removal that is no reappearance, so its effects are not tracked any further.
+  /// After the provider's own removal that is no reappearance, so it is not tracked any further.
   private func endAtProviderReturn(_ clusterState: ClusterState) {
     let deliberate = deliberateRegistration(clusterState)
     providerReturn = deliberate
     if let deliberate { beats.removeAll { $0.from >= deliberate } }
     if let deliberate, operation.kind == .deregister, deliberate < end {
       end = deliberate
-      for index in effects.indices
-      where effects[index].back?.changedAt ?? .distantPast >= deliberate - Tolerance.sameRequest {
-        (effects[index].back, effects[index].backEnded) = (nil, nil)
+      for index in deliveries.indices
+      where deliveries[index].back?.changedAt ?? .distantPast >= deliberate - Tolerance.sameRequest
+      {
+        (deliveries[index].back, deliveries[index].backEnded) = (nil, nil)
       }
     }
     guard let back = returnOfRunningProvider(clusterState), back < deliberate ?? .distantFuture
     else { return }
     (providerReturn, isStillRunning) = (back, true)
     let due = span.to + Tolerance(isV1: isV1).lag
-    for index in effects.indices { effects[index].endAtReplacement(back, due: due) }
+    for index in deliveries.indices { deliveries[index].revoke(at: back, due: due) }
   }
 
   /// Beats that certainly began after the operation had ended.
@@ -367,42 +363,43 @@ extension Citation? {
   }
 }
 
-/// The evaluation of one operation: its per-node effects, candidate causes and findings.
+/// The evaluation of one operation: its deliveries, candidate causes and findings.
 ///
 /// It is a class, because the records of instances and the report pass thousands of them around.
 package final class OperationResult: Sendable {
   package let operation: Operation
-  package let effects: [OperationEffect]
+  package let deliveries: [Delivery]
   package let differential: [CandidateCause]
   package let findings: [Finding]
+  package let fate: RequestFate
   private let tally: Boxed<HeartbeatTally>
 
   package var heartbeats: HeartbeatTally? { tally.wrappedValue }
 
   init(
-    operation: Operation, effects: [OperationEffect], differential: [CandidateCause],
-    findings: [Finding], heartbeats: HeartbeatTally? = nil
+    operation: Operation, deliveries: [Delivery], differential: [CandidateCause],
+    findings: [Finding], fate: RequestFate = RequestFate(), heartbeats: HeartbeatTally? = nil
   ) {
-    (self.operation, self.effects) = (operation, effects)
-    (self.differential, self.findings) = (differential, findings)
+    (self.operation, self.deliveries) = (operation, deliveries)
+    (self.differential, self.findings, self.fate) = (differential, findings, fate)
     tally = Boxed(wrappedValue: heartbeats)
   }
 
-  /// A hash of the findings, and of the effects of a request, for change detection.
+  /// A hash of the findings, and of the deliveries of a request, for change detection.
   ///
   /// It also changes when a later operation ends one of the findings.
   var fingerprint: Int {
-    findings.reduce(effectsFingerprint) {
+    findings.reduce(deliveriesFingerprint) {
       $0 &+ $1.fingerprint &+ ($1.healed == false && operation.closedAt != nil ? 1 : 0)
     }
   }
 
-  private var effectsFingerprint: Int {
+  private var deliveriesFingerprint: Int {
     switch operation.kind {
     case .register, .beatStop, .expire: 0
     case .offline, .online, .deregister, .delete, .update, .write:
-      effects.reduce(operation.kind == .write ? 1 : 2) {
-        $0 &* 31 &+ ($1.state == .applied ? 1 : 0) &+ ($1.isLagging ? 2 : 0)
+      deliveries.reduce(operation.kind == .write ? 1 : 2) {
+        $0 &* 31 &+ ($1.state == .applied ? 1 : 0) &+ ($1.isPending ? 2 : 0)
       }
     }
   }

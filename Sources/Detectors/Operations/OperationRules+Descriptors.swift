@@ -56,16 +56,17 @@ extension RuleDescriptor {
     ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies])
 
   static let syncDelay = RuleDescriptor(
-    .syncDelay, about: .spread, severities: [.warning, .critical], detector: OperationRules.self,
+    .syncDelay, about: .spread, severities: [.info, .warning, .critical],
+    detector: OperationRules.self,
     events: [
       .update, .clientChange, .clientRemove, .clientAdd, .clientDelete, .datumAdded, .datumRemoved,
       .datumEnabled, .datumDisabled, .datum, .datumSame, .distroStart, .distroEnd, .distroReceive,
       .push,
     ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies],
-    limits: [RuleLimit("late", \OperationRules.lateLimit)])
+    limits: [RuleLimit("late", \OperationRules.deliveryRules.lateLimit)])
 
   static let syncMissing = RuleDescriptor(
-    .syncMissing, about: .spread, severities: [.critical], detector: OperationRules.self,
+    .syncMissing, about: .spread, severities: [.info, .critical], detector: OperationRules.self,
     events: [.update, .clientChange, .clientRemove, .checksumRepair, .push], role: .outcome,
     consequence: .ofNodes, needs: [.distro, .raft, .copies])
 
@@ -76,8 +77,8 @@ extension RuleDescriptor {
       .datumEnabled, .datumDisabled, .datum, .datumSame, .push, .raftApplyFailed,
     ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies],
     limits: [
-      RuleLimit("differs", \OperationRules.splitLimit, isForV1: false),
-      RuleLimit("differs-1x", \OperationRules.splitLimitV1, isForV1: true),
+      RuleLimit("differs", \OperationRules.deliveryRules.splitLimit, isForV1: false),
+      RuleLimit("differs-1x", \OperationRules.deliveryRules.splitLimitV1, isForV1: true),
     ])
 
   static let staleRead = RuleDescriptor(

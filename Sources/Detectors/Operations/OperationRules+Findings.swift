@@ -11,8 +11,9 @@ extension OperationRules {
 
   /// All findings for one operation.
   func findings(
-    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis, expired: Finding?,
-    _ clusterState: ClusterState
+    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis,
+    expired: OfflineExpiry?,
+    undoing: CandidateCause?, _ clusterState: ClusterState
   ) -> [Finding] {
     let operation = facts.operation
     var found: [Finding] = []
@@ -21,56 +22,19 @@ extension OperationRules {
     add(businessError(facts))
     add(missedTarget(facts, about, clusterState.names))
     if operation.kind.hides {
-      let back = comeBack(facts, causes, about, now: clusterState.now)
+      let back = undoing.flatMap { comeBack(facts, by: $0, about, now: clusterState.now) }
       // If the record expired while the instance was registered, do not also report it as forgotten by design.
       if expired == nil || back?.rule != .offlineForgotten { add(back) }
-      add(noEffect(facts, causes))
-      add(expired)
+      add(about.lackOfEffect(among: causes).map { noEffect(facts, $0) })
+      add(expired.map { recordExpired(facts, $0) })
       add(inherited(facts, clusterState))
       add(beats(facts))
     }
-    if !facts.isStandalone { found += late(facts) + missing(facts) }
-    add(split(facts))
+
     found += stale(facts, about.reads)
     if !facts.isStandalone { add(notForwarded(facts, about)) }
     add(ownerMoved(facts, clusterState))
-    return found.map { finish($0, facts, causes, clusterState) }
-  }
-
-  /// Fills in the fields that all findings of an operation share.
-  private func finish(
-    _ finding: Finding, _ facts: OperationFacts, _ causes: [CandidateCause],
-    _ clusterState: ClusterState
-  ) -> Finding {
-    var finding = finding
-    let operation = facts.operation
-    finding.subject = Finding.Subject(operation)
-    if finding.rule.descriptor.consequence == .ofNodes { finding.channel = facts.channel }
-    finding.operated = operation.requested?.node ?? .none
-    // A successful request that was not forwarded ran on the receiving node.
-    finding.executed =
-      operation.executed?.node ?? (operation.status < 400 ? facts.span.node : .none)
-    if clusterState.isExecutedByOwner(operation) == true { finding.owner = facts.span.node }
-    // A finding is no more certain than the identification of its instance.
-    finding.verdict = min(finding.verdict, facts.identified)
-    let lagging =
-      finding.rule.descriptor.role == .outcome
-      ? facts.effects.filter { finding.affected.contains($0.node) } : []
-    if !lagging.isEmpty, lagging.allSatisfy(\.isDoubtful) {
-      finding.verdict = min(finding.verdict, .possible)
-    }
-    finding.evidence.insert(Citation(operation.opener), at: 0)
-    finding.opener = Citation(operation.opener)
-    if !operation.instance.isNone {
-      finding.key = clusterState.names.text(clusterState.names.address(operation.instance))
-    } else if !operation.client.isNone {
-      finding.key = clusterState.names.text(operation.client)
-    }
-    let isOfSync = finding.rule == .syncDelay || finding.rule == .syncMissing
-    finding.alternatives = causes.filter {
-      $0.name.rawValue != finding.rule.rawValue && !(isOfSync && $0.name == .sync)
-    }
-    return finding
+    return found
   }
 
   /// The finding for a request that returned an error status.
@@ -89,7 +53,7 @@ extension OperationRules {
       finding.variant = .legacy
     case VersionFact.operatorAPIsOff.status: finding.variant = .gone
     case 500...:
-      let done = facts.effects.filter { $0.state == .applied }
+      let done = facts.deliveries.filter { $0.state == .applied }
       finding.variant =
         switch took {
         case _ where !done.isEmpty: .done
@@ -154,51 +118,27 @@ extension OperationRules {
 
   /// The finding for an instance that reappeared after its offline or removal.
   private func comeBack(
-    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis, now: Instant
+    _ facts: OperationFacts, by cause: CandidateCause, _ about: CauseAnalysis, now: Instant
   ) -> Finding? {
-    let operation = facts.operation
-    let returned = facts.returned
-    guard operation.status < 400,
-      !returned.isEmpty || facts.compensation != nil || facts.isOvertaken
-    else { return nil }
-    let candidates: [(CandidateCause.Name, Rule)] = [
-      (.heartbeatAfterOffline, .heartbeatAfterOffline), (.undoneByPeer, .undoneByPeer),
-      (.offlineForgotten, .offlineForgotten), (.offlineRecordExpired, .offlineRecordExpired),
-      (.reregisteredAfterOffline, .reregisteredAfterOffline),
-      (.offlineLostInBurst, .offlineLostInBurst),
-    ]
-    var best: (cause: CandidateCause, rule: Rule)?
-    for (name, rule) in candidates {
-      guard let cause = causes.first(where: { $0.name == name }), cause.verdict >= .possible,
-        // This cause has its own finding, which does not describe the reappearance.
-        cause.because != .recordExpiredWhileAlive,
-        // A running provider belongs in the lists, whatever else may have brought it back.
-        rule == .heartbeatAfterOffline || !facts.isStillRunning
-      else { continue }
-      if let held = best, held.cause.verdict >= cause.verdict {
-        // Among merely possible causes, prefer the registration that was actually logged.
-        let wasSeen = rule == .reregisteredAfterOffline && about.isPublishedByItself
-        guard wasSeen, held.cause.verdict == cause.verdict, about.sharesAddress else { continue }
-      }
-      best = (cause, rule)
-    }
-    guard let best else { return nil }
     // The record's expiry has a finding of its own, with the line that proves it.
-    if best.rule == .offlineRecordExpired { return nil }
+    guard let rule = Rule(rawValue: cause.name.rawValue), rule != .offlineRecordExpired else {
+      return nil
+    }
+    let returned = facts.returned
     let last =
       returned.compactMap { $0.back?.to }.max() ?? facts.compensation?.post.ended ?? facts.span.to
     var severity: Severity
-    switch best.rule {
+    switch rule {
     case .heartbeatAfterOffline:
       severity = healsAsRace(facts) || facts.isStillRunning ? .warning : .critical
     case .undoneByPeer, .offlineLostInBurst: severity = .critical
     case .offlineForgotten: severity = facts.isV1 ? .critical : .notice
     default: severity = .warning
     }
-    if best.cause.verdict == .possible { severity = min(severity, .notice) }
+    if cause.verdict == .possible { severity = min(severity, .notice) }
     var finding = facts.finding(
-      best.rule, severity, best.cause.verdict, until: last, affected: returned.map(\.node),
-      evidence: best.cause.evidence + returned.flatMap { $0.back?.evidence ?? [] })
+      rule, severity, cause.verdict, until: last, affected: returned.map(\.node),
+      evidence: cause.evidence + returned.flatMap { $0.back?.evidence ?? [] })
     let ended = returned.compactMap { $0.backEnded?.to }
     finding.healed = healsAsRace(facts) || !returned.isEmpty && ended.count == returned.count
     if finding.healed == true, let last = ended.max() {
@@ -208,7 +148,7 @@ extension OperationRules {
     if let first = returned.compactMap({ $0.back?.from }).min() {
       finding.measured[.backAfterMs] = first - facts.span.to
     }
-    if best.rule == .heartbeatAfterOffline {
+    if rule == .heartbeatAfterOffline {
       let refused = facts.beats.filter(\.unknown).count
       if refused > 0 { finding.measured[.beats] = Int64(refused) }
       if facts.isStillRunning {
@@ -217,11 +157,11 @@ extension OperationRules {
         describeUnlistedReturn(in: &finding, facts, now: now)
       }
     }
-    if best.cause.because == .shownBeforeRaftCaughtUp { finding.variant = .raft }
-    if best.rule == .reregisteredAfterOffline, about.sharesAddress {
+    if cause.because == .shownBeforeRaftCaughtUp { finding.variant = .raft }
+    if rule == .reregisteredAfterOffline, about.sharesAddress {
       finding.variant = .address
     }
-    if best.rule == .offlineForgotten { finding.variant = facts.isV1 ? .v1 : .record }
+    if rule == .offlineForgotten { finding.variant = facts.isV1 ? .v1 : .record }
     return finding
   }
 
@@ -250,23 +190,27 @@ extension OperationRules {
   }
 
   /// The finding for an HTTP DELETE that changed nothing.
-  private func noEffect(_ facts: OperationFacts, _ causes: [CandidateCause]) -> Finding? {
+  private func noEffect(_ facts: OperationFacts, _ cause: CandidateCause) -> Finding {
     let isUnlogged = facts.operation.kind == .delete && facts.mayPredateLogs
-    guard let cause = causes.first(where: { $0.name == .deleteHadNoEffect }),
-      cause.verdict >= .possible, facts.operation.status < 400,
-      facts.effects.contains(where: { $0.state == .notApplied })
-        || cause.because == .deleteOfLiveGrpc || isUnlogged
-    else { return nil }
     return facts.finding(
       .deleteHadNoEffect, .warning, cause.verdict, healed: false,
-      affected: facts.effects.filter { $0.state == .notApplied }.map(\.node),
+      affected: facts.deliveries.filter { $0.state == .notApplied }.map(\.node),
       evidence: cause.evidence,
       variant: isUnlogged && cause.because == .deleteUnknownClient ? .unseen : .main)
   }
 
-  /// The finding for an offline record that expired while its instance was registered, so that it can go online
-  /// unexpectedly.
-  func recordExpired(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
+  /// The finding for an offline record that expired while its instance was registered, so that it can go online unexpectedly.
+  private func recordExpired(_ facts: OperationFacts, _ expiry: OfflineExpiry) -> Finding {
+    var finding = facts.finding(
+      .offlineRecordExpired, expiry.isOfRunningInstance ? .critical : .notice, expiry.verdict,
+      until: expiry.line.at, healed: expiry.hasStopped ? nil : false, affected: expiry.holders,
+      measured: [.offlineForMs: expiry.line.at - facts.span.to], evidence: [expiry.line],
+      variant: expiry.hasStopped ? .reconnect : .main)
+    finding.began = expiry.line.at - 1
+    return finding
+  }
+
+  func offlineExpiry(_ facts: OperationFacts, _ clusterState: ClusterState) -> OfflineExpiry? {
     guard facts.operation.kind == .offline, !facts.isV1, facts.operation.status < 400 else {
       return nil
     }
@@ -315,14 +259,9 @@ extension OperationRules {
       let byAddress = holders.flatMap(publishers)
         .allSatisfy { clusterState.names.isConnection($0) }
       let unsure = byAddress && neighbours.count > 1
-      var finding = facts.finding(
-        .offlineRecordExpired, unsure || hasStopped ? .notice : .critical,
-        unsure ? .possible : byAddress ? .likely : .proved, until: mark.at,
-        healed: hasStopped ? nil : false,
-        affected: holders.map(\.node), measured: [.offlineForMs: mark.at - facts.span.to],
-        evidence: [mark.citation], variant: hasStopped ? .reconnect : .main)
-      finding.began = mark.at - 1
-      return finding
+      return OfflineExpiry(
+        line: mark.citation, holders: holders.map(\.node),
+        verdict: unsure ? .possible : byAddress ? .likely : .proved, hasStopped: hasStopped)
     }
     return nil
   }
@@ -452,75 +391,7 @@ extension OperationRules {
   }
 }
 
-// Findings about changes that nodes applied late, never, or inconsistently.
 extension OperationRules {
-  func late(_ facts: OperationFacts) -> [Finding] {
-    guard facts.operation.status < 400 else { return [] }
-    let critical = Tolerance(isV1: facts.isV1).split
-    let limit = givenLateLimit ?? facts.limit
-    return facts.effects.filter { $0.state == .applied && $0.delayLow ?? 0 > limit }.map { effect in
-      let delay = effect.delayLow ?? 0
-      return facts.finding(
-        .syncDelay,
-        delay >= critical ? .critical : .warning,
-        facts.operation.identified == .proved ? .proved : .likely,
-        until: effect.to, healed: true, from: facts.span.node, to: effect.node,
-        affected: [effect.node],
-        measured: [.delayMs: delay, .delayAtMostMs: effect.delayHigh ?? delay],
-        evidence: effect.evidence,
-        variant: facts.channel.variant)
-    }
-  }
-
-  func missing(_ facts: OperationFacts) -> [Finding] {
-    guard facts.operation.status < 400, facts.compensation == nil else { return [] }
-    // The finding stays when the instance leaves later: until then the node was wrong.
-    let left = facts.effects.filter { $0.reason == .left && $0.lag != nil }
-    return (facts.missing + left).map { effect in
-      let until = effect.lag?.until
-      return facts.finding(
-        .syncMissing, .critical, .likely, until: until ?? facts.end, healed: until != nil,
-        from: facts.span.node,
-        to: effect.node, affected: [effect.node], evidence: effect.evidence,
-        variant: effect.lag?.isHeldTwice == true
-          ? .reconnect : facts.channel.variant)
-    }
-  }
-
-  /// The finding for nodes that showed different states for longer than one sync retry and one verification.
-  func split(_ facts: OperationFacts) -> Finding? {
-    guard facts.operation.status < 400 else { return nil }
-    let limit = facts.isV1 ? splitLimitV1 : splitLimit
-    var first = Instant.distantFuture
-    for effect in facts.effects where effect.state == .applied {
-      first = min(first, effect.to ?? first)
-    }
-    guard first < .distantFuture else { return nil }
-    var behind: [OperationEffect] = []
-    var until = first
-    for effect in facts.effects {
-      if effect.state == .applied, let from = effect.from, from - first > limit {
-        behind.append(effect)
-        until = max(until, from)
-      } else if effect.isBehind || effect.reason == .left,
-        let last = effect.lag?.until ?? (effect.isBehind ? facts.end : nil), last - first > limit
-      {
-        behind.append(effect)
-        until = max(until, last)
-      }
-    }
-    guard !behind.isEmpty else { return nil }
-    let applied = facts.effects.filter { $0.state == .applied }
-    var finding = facts.finding(
-      .splitView, .critical, .likely, until: until,
-      healed: !behind.contains { $0.isBehind && $0.lag?.until == nil },
-      affected: behind.map(\.node),
-      measured: [.differedMs: until - first],
-      evidence: behind.flatMap(\.evidence) + applied.flatMap(\.evidence).prefix(2))
-    finding.began = first
-    return finding
-  }
-
   func stale(_ facts: OperationFacts, _ reads: [CauseAnalysis.StaleRead]) -> [Finding] {
     reads.prefix(3).map { read in
       facts.finding(
@@ -529,9 +400,4 @@ extension OperationRules {
         affected: [read.node], evidence: [read.citation], variant: read.same ? .same : .main)
     }
   }
-}
-
-extension Channel {
-  /// The texts for a change that this channel delivered late or never.
-  fileprivate var variant: RuleVariant { self == .distro ? .distro : .raft }
 }

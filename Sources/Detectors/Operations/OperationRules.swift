@@ -1,7 +1,7 @@
 package import Analysis
 package import Primitives
 
-/// Evaluates each operation once the time for tracking it has passed: its effects, their causes and the resulting
+/// Evaluates each operation once the time for tracking it has passed: its deliveries, their causes and the resulting
 /// findings.
 ///
 /// The result is a pure function of the operation and the cluster state, so a live run can ask at any time and ends up
@@ -9,18 +9,7 @@ package import Primitives
 package struct OperationRules: Detector {
   static let logs: [LogKind] = Coverage.historyLogs + [.namingDistro]
 
-  /// How long nodes may disagree beyond the protocol's delay before a split view is reported, in ms.
-  ///
-  /// Allows one retry and one verification (docs/contributing/nacos.md, Delays).
-  package var splitLimitV1 = Tolerance(isV1: true).split
-  package var splitLimit = Tolerance().split
-  /// The longest delay that is not reported, in ms; nil for what the timers of the version allow.
-  package private(set) var givenLateLimit: Int64?
-  var lateLimit: Int64 {
-    get { givenLateLimit ?? Tolerance().late }
-    set { givenLateLimit = newValue }
-  }
-
+  package var deliveryRules = DeliveryRules()
   /// False only in the test that compares the short path with the full one.
   var takesShortPath = true
 
@@ -37,7 +26,7 @@ package struct OperationRules: Detector {
   /// Does nothing, because the cluster state turns events into operations.
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {}
 
-  /// Evaluates the operations whose effects are no longer tracked.
+  /// Evaluates the operations whose window has ended.
   ///
   /// Call before the cluster state drops their observations.
   package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
@@ -51,7 +40,7 @@ package struct OperationRules: Detector {
       guard now - span.to >= OperationStore.window - Tolerance.sameRequest else { return }
       let operation = clusterState.operations[next]
       servicesByName.learn(clusterState.names)
-      if let operationResult = assess(operation, clusterState, &known) {
+      if let operationResult = assess(operation, clusterState, &known, seals: true) {
         store(compacted(operationResult))
         if let tally = operationResult.heartbeats, tally.isOpen {
           lastingOfflines[operation.id] = (operation.instance, tally)
@@ -175,26 +164,24 @@ package struct OperationRules: Detector {
   /// Interned cause lists, so that the many operations with equal lists share storage.
   private var lists: Set<[CandidateCause]> = []
 
-  /// Reduces a result's memory by interning its cause lists and dropping its transitions.
+  /// Reduces a result's memory by interning its cause lists.
   private mutating func compacted(_ operationResult: OperationResult) -> OperationResult {
-    var (effects, findings) = (operationResult.effects, operationResult.findings)
-    // Only the evaluation needed these, and they take half of a result's memory.
-    for index in effects.indices where effects[index].transition != nil {
-      effects[index].transition = nil
-    }
+    var findings = operationResult.findings
     let causes = lists.insert(operationResult.differential).memberAfterInsert
     for index in findings.indices {
       let own = findings[index].alternatives
       findings[index].alternatives = own == causes ? causes : lists.insert(own).memberAfterInsert
     }
     return OperationResult(
-      operation: operationResult.operation, effects: effects, differential: causes,
-      findings: findings, heartbeats: operationResult.heartbeats)
+      operation: operationResult.operation, deliveries: operationResult.deliveries,
+      differential: causes, findings: findings, fate: operationResult.fate,
+      heartbeats: operationResult.heartbeats)
   }
 
-  /// Evaluates one operation against the current cluster state.
+  /// Evaluates one operation against the current cluster state, and `seals` its tracks if their lines are about to expire.
   private func assess(
-    _ operation: Operation, _ clusterState: ClusterState, _ known: inout HistoryCache
+    _ operation: Operation, _ clusterState: ClusterState, _ known: inout HistoryCache,
+    seals: Bool = false
   ) -> OperationResult? {
     guard operation.kind != .register else { return nil }
     if let change = weightChange(by: operation, clusterState) { return change }
@@ -202,18 +189,29 @@ package struct OperationRules: Detector {
     // The list that suggested an offline was short only for one subscriber.
     guard operation.isLogged || operation.kind == .offline || operation.isUnnamedOffline
     else { return nil }
-    let routine = takesShortPath ? clusterState.routineEffects(of: operation) : nil
+    let routine = takesShortPath ? clusterState.routineDeliveries(of: operation) : nil
     let history =
       routine != nil || operation.service.isNone ? nil : known.of(operation.service, clusterState)
+    let target =
+      operation.kind != .write || operation.isUnnamedOffline ? history?.history(of: operation) : nil
     guard
       let facts = OperationFacts(
         operation, watches[operation.id],
-        effects: routine ?? clusterState.effects(of: operation, history),
+        deliveries: routine ?? clusterState.deliveries(of: operation, history, target),
         replays: history?.replays ?? [], clusterState)
     else {
       return nil
     }
-    let expired = recordExpired(facts, clusterState)
+    var judged = operation
+    judged.identified = facts.identified
+    if let back = facts.providerReturn, back < operation.closedAt ?? .distantFuture {
+      (judged.closedAt, judged.closedBy) = (back, .register)
+    }
+    if seals {
+      clusterState.listings.seal(
+        judged, target, in: history, routine: routine?.map(\.from), clusterState)
+    }
+    let expired = offlineExpiry(facts, clusterState)
     let about = CauseAnalysis(
       facts: facts, executedByOwner: clusterState.isExecutedByOwner(operation),
       grpcPublisher: grpcPublisher(facts, clusterState),
@@ -224,20 +222,23 @@ package struct OperationRules: Detector {
       sharesAddress: sharesAddress(facts, clusterState),
       twin: twin(facts, clusterState), parallel: parallel(facts, clusterState),
       isPublishedByItself: isPublishedByItself(facts, clusterState),
-      wasThere: expired?.verdict)
+      wasThere: expired?.verdict,
+      missedChange: deliveryRules.cause(of: judged, facts.deliveries, clusterState))
     let isNamed = !operation.instance.isNone || !operation.client.isNone
     var causes = operation.kind.hides && isNamed ? about.causes() : []
     for index in causes.indices where causes[index].verdict > .notEvaluable {
       causes[index].verdict = min(causes[index].verdict, facts.identified)
     }
-    var judged = operation
-    judged.identified = facts.identified
-    if let back = facts.providerReturn, back < operation.closedAt ?? .distantFuture {
-      (judged.closedAt, judged.closedBy) = (back, .register)
-    }
+    let undoing = about.undoing(among: causes)
+    let found =
+      findings(facts, causes, about, expired: expired, undoing: undoing, clusterState)
+      + deliveryRules.findings(of: judged, facts.deliveries, clusterState)
     return OperationResult(
-      operation: judged, effects: facts.effects, differential: causes,
-      findings: findings(facts, causes, about, expired: expired, clusterState),
+      operation: judged, deliveries: facts.deliveries, differential: causes,
+      findings: found.map { $0.about(judged, facts.deliveries, causes, clusterState) },
+      fate: RequestFate(
+        undoing: undoing, expiry: expired, hadNoEffect: about.lackOfEffect(among: causes) != nil,
+        isV1: facts.isV1),
       heartbeats: facts.tally)
   }
 
@@ -265,7 +266,7 @@ package struct OperationRules: Detector {
       return nil
     }
     updated.kind = .update
-    return OperationResult(operation: updated, effects: [], differential: [], findings: [])
+    return OperationResult(operation: updated, deliveries: [], differential: [], findings: [])
   }
 
   // MARK: cluster state queries
@@ -277,9 +278,9 @@ package struct OperationRules: Detector {
     let operation = facts.operation
     guard operation.kind.hides || operation.kind == .online, operation.status < 400,
       !operation.instance.isNone,
-      facts.effects.allSatisfy({ $0.reason == .absent || $0.state == .notEvaluable })
+      facts.deliveries.allSatisfy({ $0.reason == .absent || $0.state == .notEvaluable })
     else { return nil }
-    let isSeen = facts.effects.contains { $0.reason == .absent }
+    let isSeen = facts.deliveries.contains { $0.reason == .absent }
     guard isSeen || facts.replays.isEmpty else { return nil }
     let address = clusterState.names.address(operation.instance)
     for other in servicesByName.of(operation.service, clusterState.names)
@@ -332,7 +333,7 @@ package struct OperationRules: Detector {
     let operation = facts.operation
     let returned = facts.returned.compactMap(\.back?.client)
     guard returned.contains(where: { clusterState.names.isConnection($0) }) else { return false }
-    let republished = clients(of: facts.effects).contains {
+    let republished = clients(of: facts.deliveries).contains {
       clusterState.republished($0, operation.service) != nil
     }
     if republished { return true }
@@ -360,18 +361,18 @@ package struct OperationRules: Detector {
     }
   }
 
-  /// The gRPC clients that these effects are about.
-  private func clients(of effects: [OperationEffect]) -> [ClientID] {
-    effects.flatMap { [$0.back?.client, $0.transition?.client] }.compactMap { $0 }
+  /// The gRPC clients that these returns are about.
+  private func clients(of deliveries: [Delivery]) -> [ClientID] {
+    deliveries.flatMap { [$0.back?.client, $0.leftClient] }.compactMap { $0 }
       .filter { !$0.isNone }
   }
 
   /// Copies of the operation's client that a node fetched from a peer between the removal and the return.
   private func verifies(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
-    facts.returned.flatMap { effect -> [Citation] in
-      guard let back = effect.back?.changedAt else { return [] }
+    facts.returned.flatMap { delivery -> [Citation] in
+      guard let back = delivery.back?.changedAt else { return [] }
       return clusterState.recent.installed.filter {
-        $0.node == effect.node && $0.at >= back - Tolerance.sameRequest
+        $0.node == delivery.node && $0.at >= back - Tolerance.sameRequest
           && $0.at <= back + Tolerance.oneChange
           // A newer connection is not a copy of the removed instance.
           && clusterState.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds
@@ -384,7 +385,7 @@ package struct OperationRules: Detector {
   /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries it.
   private func stuck(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
     guard facts.operation.kind != .write, let group = facts.channel.group else { return [] }
-    let nodes = facts.effects.filter {
+    let nodes = facts.deliveries.filter {
       $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
     }.map(\.node)
     guard !nodes.isEmpty else { return [] }
@@ -407,9 +408,9 @@ package struct OperationRules: Detector {
     guard facts.operation.status < 400, facts.isApplied else { return [] }
     var found: [CauseAnalysis.StaleRead] = []
     let pages = clusterState.recent.pages(of: facts.operation.service).filter { $0.status == 200 }
-    for effect in facts.effects where effect.state == .applied && !pages.isEmpty {
-      guard let visible = effect.to else { continue }
-      let reads = pages.filter { $0.node == effect.node }
+    for delivery in facts.deliveries where delivery.reconnectedAt == nil && !pages.isEmpty {
+      guard let visible = delivery.to else { continue }
+      let reads = pages.filter { $0.node == delivery.node }
       guard
         let read = reads.first(where: {
           $0.began + NacosTiming.accessLogResolution > facts.span.to && $0.began <= visible
@@ -422,7 +423,8 @@ package struct OperationRules: Detector {
       let same =
         (before.map { $0.size == read.size } ?? false)
         && (after.map { $0.size != read.size } ?? true)
-      found.append(CauseAnalysis.StaleRead(node: effect.node, same: same, citation: read.citation))
+      found.append(
+        CauseAnalysis.StaleRead(node: delivery.node, same: same, citation: read.citation))
     }
     return found
   }
@@ -452,7 +454,7 @@ extension OperationRules {
     let tag = clusterState.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
     // A much later owner change is irrelevant if the operation was applied everywhere in time and stayed in force.
     let isOdd =
-      !facts.late.isEmpty || !facts.missing.isEmpty || !facts.returned.isEmpty
+      facts.isLate || !facts.returned.isEmpty
       || operation.status >= 400
     let until = facts.span.to + (isOdd ? Tolerance.ownerChange : Tolerance().split)
     var moved: [Membership.MemberListChange] = []

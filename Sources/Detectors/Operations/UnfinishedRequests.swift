@@ -26,7 +26,7 @@ package struct UnfinishedRequests {
   private let clusterState: ClusterState
   private let results: [OperationResult]
   private let end: Instant
-  private let listings: FinalListings
+  private let records: InstanceRecords
   /// Index in `operationResults` of the last request for each instance.
   private var last: [TargetKey: Int] = [:]
   /// Successful writes with an unknown instance, sorted by end time.
@@ -59,11 +59,12 @@ package struct UnfinishedRequests {
     self.results = operationResults
     end = clusterState.closing
     if let records, records.history.moment == end {
-      listings = FinalListings(records)
+      self.records = records
     } else {
       let history = ClusterHistory(
         clusterState, problems: records?.history.problems ?? [], until: end)
-      listings = FinalListings(InstanceRecords(history, operationResults))
+      self.records = InstanceRecords(
+        history, store: records?.store ?? ListingStore(), operationResults)
     }
     hidden = operationResults.borrowed.filter {
       $0.operation.kind == .write && $0.operation.status < 400
@@ -215,17 +216,19 @@ package struct UnfinishedRequests {
     guard operation.closedBy?.hides != false else { return nil }
     let hasFailed = operation.status >= 400
     var lagging: [NodeID] = []
-    operationResult.effects.borrowed.visit { if $0.isLagging { lagging.append($0.node) } }
+    operationResult.deliveries.borrowed.visit { if $0.isPending { lagging.append($0.node) } }
     guard let span = operation.span,
       hasFailed || !lagging.isEmpty || span.to <= end - UnresolvedIssues.settling
     else {
       return nil
     }
-    let back = operationResult.effects.borrowed.filter {
+    let back = operationResult.deliveries.borrowed.filter {
       $0.back != nil && $0.backEnded?.changedAt ?? .distantFuture > end
     }
     if operation.via == .grpc, clusterState.isReconnect(operation.client) {
-      let twice = listings.of(operation).filter { $0.isShown == true && $0.reason == .heldTwice }
+      let twice = records.lastListings(after: operation).filter {
+        $0.isShown == true && $0.reason == .heldTwice
+      }
       if !twice.isEmpty {
         var open = UnresolvedIssue(.heldTwice, of: operation, twice, since: nil)
         open.isCertain = !clusterState.mayBeProxy(clusterState.names.ip(operation.client))
@@ -239,12 +242,12 @@ package struct UnfinishedRequests {
     if operation.kind == .deregister, back.isEmpty {
       guard
         hasFailed || operation.miss != nil
-          || operationResult.effects.borrowed.contains(where: { $0.isBehind || $0.isLagging }),
+          || operationResult.deliveries.borrowed.contains(where: { $0.isBehind || $0.isPending }),
         !isRegisteredAgain(operation)
       else { return nil }
     }
     guard newStart(after: operation) == nil else { return nil }
-    let all = listings.of(operation, lagging: lagging)
+    let all = records.lastListings(after: operation, pendingOn: lagging)
     if let lag = lag(of: operationResult, all) { return lag }
     // An instance of the other kind exists even if no list shows it.
     let shown = all.filter { operation.miss == .kind ? $0.isShown != false : $0.isShown == true }
@@ -261,11 +264,11 @@ package struct UnfinishedRequests {
     let isAlone =
       operation.instance.isNone || clusterState.named(operation.service, at: host).count < 2
     guard isAlone || reason != .withoutEffect else { return nil }
-    let isRefuted = operationResult.effects.contains {
+    let isRefuted = operationResult.deliveries.contains {
       open.nodes.contains($0.node) && !$0.isBehind
     }
     if reason == .withoutEffect || reason == .neverArrived, operation.kind != .delete, isRefuted {
-      let applied = operationResult.effects.filter { $0.state == .applied }.map(\.node)
+      let applied = operationResult.deliveries.filter { $0.state == .applied }.map(\.node)
       // It took effect and came back after its window, unless a later click put it online.
       guard operation.kind == .offline, end - span.to > OperationStore.window,
         open.nodes.allSatisfy(applied.contains), !isClicked(operation.service, after: span.to)
@@ -287,7 +290,9 @@ package struct UnfinishedRequests {
       }
     if reason == .undone, !isProved(reason, operationResult, back) {
       // The lines of one node say nothing about the others if the cause is unknown.
-      if shown.contains(where: \.isLogged) { open.nodes = shown.filter(\.isLogged).map(\.node) }
+      if shown.contains(where: { $0.step.certainty == .logged }) {
+        open.nodes = shown.filter({ $0.step.certainty == .logged }).map(\.node)
+      }
       open.isGuess = !operationResult.findings.contains {
         $0.healed == false && $0.verdict >= .likely
       }
@@ -304,25 +309,26 @@ package struct UnfinishedRequests {
   }
 
   /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.
-  private func lag(of operationResult: OperationResult, _ standings: [FinalListing])
+  private func lag(of operationResult: OperationResult, _ standings: [LastListing])
     -> UnresolvedIssue?
   {
     let operation = operationResult.operation
-    var (certain, possible): ([FinalListing], [FinalListing]) = ([], [])
+    var (certain, possible): ([LastListing], [LastListing]) = ([], [])
     for standing in standings where standing.isShown != false {
-      let effect = operationResult.effects.first { $0.node == standing.node }
+      let delivery = operationResult.deliveries.first { $0.node == standing.node }
       // A node that dropped the instance and got it back still lacks the offline until raft reaches it.
-      if let lag = effect?.lag,
-        lag.until == nil || standing.reason == .noLeader
+      if let delivery,
+        delivery.isPending
+          || delivery.lackedMs > Tolerance.usualSync && standing.reason == .noLeader
       {
         // A node that has a leader again catches up at once.
-        if lag.isCertain, standing.reason == .tooRecent { continue }
-        if lag.isCertain, standing.isShown == true {
+        if delivery.isCertain, standing.reason == .tooRecent { continue }
+        if delivery.isCertain, standing.isShown == true {
           certain.append(standing)
         } else {
           possible.append(standing)
         }
-      } else if standing.isShown == true, effect?.state != .notEvaluable {
+      } else if standing.isShown == true, delivery?.state != .notEvaluable {
         return nil
       }
     }
@@ -335,11 +341,13 @@ package struct UnfinishedRequests {
 
   /// The task for nodes that have not applied an offline of which only the service is known, or nil.
   private mutating func laggingClick(_ operationResult: OperationResult) -> UnresolvedIssue? {
-    var lagging = operationResult.effects.filter(\.isLagging).map(\.node)
+    var lagging = operationResult.deliveries.filter(\.isPending).map(\.node)
     guard !lagging.isEmpty else { return nil }
     // Its instance may have been identified since the click was judged.
     let click = clusterState.operations[operationResult.operation.id]
-    let behind = listings.of(click, lagging: lagging).filter { $0.isShown != false }
+    let behind = records.lastListings(after: click, pendingOn: lagging).filter {
+      $0.isShown != false
+    }
     lagging = lagging.filter(behind.map(\.node).contains)
     let certain = behind.filter { $0.isShown == true }.map(\.node).filter(lagging.contains)
     guard !lagging.isEmpty, !certain.isEmpty || end < clusterState.windowEnd(click) else {
@@ -352,13 +360,13 @@ package struct UnfinishedRequests {
 
   /// True if the reason is certain enough for a task.
   private func isProved(
-    _ reason: UnresolvedIssue.Reason, _ operationResult: OperationResult, _ back: [OperationEffect]
+    _ reason: UnresolvedIssue.Reason, _ operationResult: OperationResult, _ back: [Delivery]
   ) -> Bool {
     guard reason == .undone || reason == .registeredAgain else { return true }
     // The request that put it online may be in logs that were not read.
     guard clusterState.unreadMemberCount(at: end) == 0 else { return false }
     if reason == .registeredAgain { return operationResult.operation.kind == .delete }
-    if operationResult.lostOfflineState != nil { return true }
+    if operationResult.fate.lostStateAt != nil { return true }
     // Only naming-server.log tells a lost offline from one that Nacos deleted after its instance had left.
     guard
       operationResult.operation.kind != .offline
@@ -371,12 +379,12 @@ package struct UnfinishedRequests {
 
   /// An issue to check if the operation went wrong and the instance's final state is unknown; otherwise nil.
   private mutating func unknown(
-    _ operationResult: OperationResult, _ back: [OperationEffect],
-    _ standings: [FinalListing]
+    _ operationResult: OperationResult, _ back: [Delivery],
+    _ standings: [LastListing]
   ) -> UnresolvedIssue? {
     let operation = operationResult.operation
     // A node drops the copy of a closed connection by itself, so only lines that still show it make a task.
-    let behind = operation.via == .grpc ? [] : operationResult.effects.filter(\.isBehind)
+    let behind = operation.via == .grpc ? [] : operationResult.deliveries.filter(\.isBehind)
     let wrong = (back + behind).map(\.node)
     if !standings.isEmpty, !standings.contains(where: \.isHeld) {
       departures[operation.id] = min(end, standings.compactMap(\.since).max() ?? .distantPast)
@@ -388,22 +396,29 @@ package struct UnfinishedRequests {
       return UnresolvedIssue(
         .unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
     }
-    if operation.kind == .offline, standings.contains(where: \.isOffline) {
+    if operation.kind == .offline, standings.contains(where: { $0.step.state == .offline }) {
       offlinesInForce.insert(operation.id)
     }
     if standings.contains(where: { $0.isShown == false })
-      || listings.hasDisconnected(after: operation)
+      || hasDisconnected(after: operation)
     {
       done.insert(operation.id)
-    } else if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
+    } else if operationResult.fate.hadNoEffect {
       return UnresolvedIssue(.nothingRemoved, of: operation, standings, since: nil)
     } else if operation.status >= 400, operation.kind != .deregister,
-      !operationResult.effects.contains(where: { $0.state == .applied }),
+      !operationResult.deliveries.contains(where: { $0.state == .applied }),
       !isReplaced(operation, at: end)
     {
       return UnresolvedIssue(.unknown, of: operation, standings, since: nil)
     }
     return nil
+  }
+
+  /// True if the gRPC connections of the target's host have all ended since a request.
+  private func hasDisconnected(after operation: Operation) -> Bool {
+    guard !operation.instance.isNone, let span = operation.span else { return false }
+    return records.history.lives.hasDisconnected(
+      clusterState.names.ip(operation.instance), after: span.to)
   }
 
   /// Whether somebody made a click after `moment` that may have been about `service`.
@@ -419,8 +434,8 @@ package struct UnfinishedRequests {
 
   /// The reason why the instance is still listed, and when it reappeared, if it did.
   private func reason(
-    _ operationResult: OperationResult, _ back: [OperationEffect],
-    _ standings: [FinalListing]
+    _ operationResult: OperationResult, _ back: [Delivery],
+    _ standings: [LastListing]
   ) -> (UnresolvedIssue.Reason, Instant?) {
     // A failed request removed nothing, so nothing came back.
     if operationResult.operation.status >= 400 { return (.failed, nil) }
@@ -440,16 +455,16 @@ package struct UnfinishedRequests {
         && !operationResult.findings.contains { $0.rule == .undoneByPeer && $0.verdict >= .likely }
       return (isNew ? .registeredAgain : .undone, first)
     }
-    if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
+    if operationResult.fate.hadNoEffect {
       return (.withoutEffect, nil)
     }
-    if let expiry = operationResult.lostOfflineState {
-      return (.undone, max(expiry.ended, standings.compactMap(\.since).min() ?? expiry.ended))
+    if let expiry = operationResult.fate.lostStateAt {
+      return (.undone, max(expiry, standings.compactMap(\.since).min() ?? expiry))
     }
     // Only the line that removed the instance shows a request over gRPC.
     let wasDone =
       operationResult.operation.via == .grpc
-      || operationResult.effects.contains {
+      || operationResult.deliveries.contains {
         $0.state == .applied && !shown.contains($0.node)
       }
     return (wasDone ? .neverArrived : .withoutEffect, nil)
@@ -498,7 +513,7 @@ package struct UnfinishedRequests {
   /// An issue for an offline instance that an unrelated update put online, perhaps by accident.
   private mutating func putOnline(_ operationResult: OperationResult) -> UnresolvedIssue? {
     let operation = operationResult.operation
-    let shown = listings.of(operation).filter { $0.isShown == true }
+    let shown = records.lastListings(after: operation).filter { $0.isShown == true }
     return shown.isEmpty
       ? nil : UnresolvedIssue(.updated, of: operation, shown, since: Citation(operation.opener).at)
   }
@@ -525,7 +540,7 @@ package struct UnfinishedRequests {
       meant.client = candidate.instance.isNone ? candidate.client : .none
       // A later request for this instance is judged by itself.
       if let later = last[TargetKey(meant)], began(later) > span.from { continue }
-      let shown = listings.of(meant).filter { $0.isShown == true }
+      let shown = records.lastListings(after: meant).filter { $0.isShown == true }
       if !shown.isEmpty { left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil)) }
     }
     let namesAll = left.count == targets.count && left.count <= UnfinishedRequests.maxCandidates
@@ -536,12 +551,5 @@ package struct UnfinishedRequests {
       left[index].isRetried = unnamed.isRetried
     }
     return left
-  }
-}
-
-extension OperationResult {
-  /// The finding that Nacos deleted the state that this offline had set, while the instance ran.
-  package var lostOfflineState: Finding? {
-    findings.first { $0.rule == .offlineRecordExpired && $0.severity == .critical }
   }
 }

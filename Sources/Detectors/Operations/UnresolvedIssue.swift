@@ -92,7 +92,7 @@ package struct UnresolvedIssue: Sendable {
 extension UnresolvedIssue {
   /// Creates an issue for an operation whose instance is still listed on the given nodes.
   init(
-    _ reason: Reason, of operation: Operation, _ standings: [FinalListing],
+    _ reason: Reason, of operation: Operation, _ standings: [LastListing],
     since: Instant?
   ) {
     self.init(

@@ -12,7 +12,7 @@ extension Incident {
 
   /// Nil if only the main finding is left to name, and other causes already explain it.
   package func trigger(in facts: Facts, hasOtherCauses: Bool) -> Trigger? {
-    let lagCause = operations.first?.effects.compactMap(\.lag?.cause).first
+    let lagCause = operations.first?.overdue.compactMap(\.cause).first
     // A cause that is acknowledged in `--known` belongs to no incident.
     if let problem = mainProblem ?? facts.nodeProblems.first(where: { $0.id == lagCause }) {
       guard let reason = findings.borrowed.first(where: problem.isExplained) else {
@@ -97,8 +97,8 @@ extension [Facts.Cause] {
 
 extension Facts.NodeProblem {
   /// How certain it is that the problem made these nodes lag; never proved unless it explains each of them.
-  package func certainty(asCauseOf lagging: [Facts.NodeEffect]) -> Certainty {
-    let explainsAll = lagging.allSatisfy { $0.lag?.cause == id }
+  package func certainty(asCauseOf lagging: [Facts.Delivery]) -> Certainty {
+    let explainsAll = lagging.allSatisfy { $0.cause == id }
     return verdictOfSentence(atMost: explainsAll ? .proved : .likely)
   }
 

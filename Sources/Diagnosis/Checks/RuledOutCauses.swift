@@ -22,7 +22,7 @@ package struct RuledOutCauses {
     guard !incident.harm.isWidespread, let operation = incident.operations.first, operation.isAsked,
       operation.kind != .online,
       operation.differential.contains(where: { $0.verdict >= .possible }),
-      incident.kind == .operation || operation.hasLag
+      incident.kind == .operation || operation.isOverdue
     else { return nil }
     subject = operation.subject
     evidence = Array(operation.evidence.prefix(1))
@@ -38,8 +38,8 @@ package struct RuledOutCauses {
         operation.kind == .offline
           ? .heartbeatsAfterOffline(count: harmless?.measured[.beats]) : .heartbeats(cause))
     }
-    if operation.ruledOut(.sync) != nil, !operation.hasLag, facts.hasAllMembers,
-      operation.effects.count(where: { $0.state == .applied }) > 1
+    if operation.ruledOut(.sync) != nil, !operation.isOverdue, facts.hasAllMembers,
+      operation.deliveries.count(where: { $0.state == .applied }) > 1
     {
       suspects.append(.sync)
     }

@@ -20,7 +20,7 @@ extension Diagnosis {
     copy.findings.removeAll { !ids.contains($0.id) && !isRemark($0) }
     copy.operations.removeAll { operation in
       if ids.contains(operation.id) { return false }
-      guard !operation.hasLag, isAffected(operation.subject) else { return true }
+      guard !operation.isOverdue, isAffected(operation.subject) else { return true }
       return !incident.overlaps(from: operation.began, to: operation.began)
     }
     copy.timelines.removeAll { !isAffected($0.subject) }

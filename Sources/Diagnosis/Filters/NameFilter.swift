@@ -45,7 +45,7 @@ extension Facts {
 
   private var allSubjects: Set<Subject> {
     var all = Set(findings.map(\.subject) + findings.flatMap(\.instances).map(\.subject))
-    all.formUnion(findings.flatMap(\.emptyServices) + registrations.map(\.subject))
+    all.formUnion(findings.flatMap(\.emptyServices) + providerChanges.map(\.subject))
     all.formUnion(timelines.map(\.subject) + wrongListings.map(\.subject))
     all.formUnion((unresolvedIssues + retriedClicks).map(\.subject))
     all.formUnion(status?.instances.map(\.subject) ?? [])
@@ -121,8 +121,8 @@ private struct NameFilter {
     part.removeConsequences { !kept.contains($0) }
     part.timelines = facts.timelines.compactMap(narrowed)
     if !isNode { removeOtherInstances(from: &part) }
-    part.registrations.removeAll { registration in
-      !subjects.contains(registration.subject) && !registration.copies.contains { $0.node == word }
+    part.providerChanges.removeAll { change in
+      !subjects.contains(change.subject) && !change.deliveries.contains { $0.node == word }
     }
     part.uncited = [:]
     part.askedName = word
@@ -173,7 +173,7 @@ private struct NameFilter {
 
   /// The problems of the named node, those that caused something selected, and the ongoing ones that still may.
   private func nodeProblems(behind part: Facts, findings: Set<String>) -> [Facts.NodeProblem] {
-    let lagCauses = part.operations.flatMap(\.effects).compactMap(\.lag?.cause)
+    let lagCauses = part.operations.flatMap(\.overdue).compactMap(\.cause)
     let causes = Set(lagCauses + part.wrongListings.compactMap(\.cause))
     let usedNodes = Set(facts.consumers(named: word).compactMap(\.node))
     return facts.nodeProblems.filter { problem in

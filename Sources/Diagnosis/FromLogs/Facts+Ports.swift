@@ -15,6 +15,7 @@ extension Facts {
   mutating func fillPorts(from ports: InstancePorts) {
     guard !ports.isEmpty else { return }
     for i in operations.indices { operations[i].subject.fillPort(from: ports) }
+    for i in providerChanges.indices { providerChanges[i].subject.fillPort(from: ports) }
     for i in findings.indices { findings[i].subject.fillPort(from: ports) }
     for i in unresolvedIssues.indices { unresolvedIssues[i].subject.fillPort(from: ports) }
     for i in wrongListings.indices { wrongListings[i].subject.fillPort(from: ports) }

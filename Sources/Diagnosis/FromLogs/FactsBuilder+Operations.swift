@@ -2,10 +2,12 @@ import Analysis
 import Detectors
 import Primitives
 
-// The operations, and their effects on each node.
+// The operations, and their deliveries.
 extension FactsBuilder {
   /// Converts the operations at the given indices, sorted by request time and then by id.
-  func operations(at places: [Int], in results: [OperationResult], _ problems: NodeProblemIndex)
+  func operations(
+    at places: [Int], in results: [OperationResult], _ explanations: DelayExplanations
+  )
     -> [Facts.Operation]
   {
     let keys = places.map { place in
@@ -15,11 +17,11 @@ extension FactsBuilder {
       }
     }
     return keys.sorted(by: <).map { key in
-      results.borrowed.withElement(at: key.place) { operation($0, id: key.id, problems) }
+      results.borrowed.withElement(at: key.place) { operation($0, id: key.id, explanations) }
     }
   }
 
-  private func operation(_ result: OperationResult, id: String, _ problems: NodeProblemIndex)
+  private func operation(_ result: OperationResult, id: String, _ explanations: DelayExplanations)
     -> Facts.Operation
   {
     let operation = result.operation
@@ -28,7 +30,7 @@ extension FactsBuilder {
       identified: operation.identified, executedAt: operation.executed.map(moment),
       by: name(operation.remote).map { ($0, name(operation.agent) ?? "") },
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
-      effects: result.effects.borrowed.map { effect($0, of: operation, problems) },
+      deliveries: deliveries(of: result, explanations),
       differential: convertCauses(result.differential),
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence),
       heartbeats: result.heartbeats.map(heartbeats),
@@ -59,29 +61,6 @@ extension FactsBuilder {
     Facts.NodeInterval(node: nodeName(span.node), interval: Facts.Interval(span.from, span.to))
   }
 
-  private func effect(
-    _ effect: OperationEffect, of operation: Operation, _ problems: NodeProblemIndex
-  ) -> Facts.NodeEffect {
-    var made = Facts.NodeEffect(
-      node: nodeName(effect.node), state: effect.state, basis: effect.basis?.rawValue,
-      reason: effect.reason, evidence: evidence.ids(effect.evidence))
-    if let from = effect.from, let to = effect.to { made.interval = Facts.Interval(from, to) }
-    if let low = effect.delayLow, let high = effect.delayHigh {
-      made.delayMs = (Int(low), Int(high))
-    }
-    if let lag = effect.lag, let span = operation.span {
-      let observed = clusterState.observedTime(of: effect.node, at: clusterState.closing)
-      let end = lag.until ?? min(observed, span.to + OperationStore.window)
-      if let limit = facts.lateLimitMs, lag.until != nil, end - span.to <= limit { return made }
-      let cause = NodeProblemFinder.cause(
-        of: lag, on: effect.node, after: operation, through: clusterState.channel(of: operation),
-        until: end, among: problems)
-      made.lag = Facts.PropagationLag(
-        milliseconds: max(0, end - span.to), isOver: lag.until != nil, isCertain: lag.isCertain,
-        cause: cause.map { facts.nodeProblems[$0].id })
-    }
-    return made
-  }
 }
 
 extension Operation {

@@ -32,22 +32,4 @@ extension FactsBuilder {
     return .init(client: InputText(clusterState.names.text(open.client)), until: end?.milliseconds)
   }
 
-  /// The registrations in the selected time that reached other nodes in the usual time.
-  var registrations: [Facts.Registration] {
-    var all: [Facts.Registration] = []
-    clusterState.eachArrival { arrival in
-      guard selection.includes(from: arrival.at, to: arrival.at), arrival.at >= retention.horizon,
-        let origin = node(arrival.node)
-      else { return }
-      var instance = subject(of: arrival.key)
-      instance.fillPort(from: clusterState.ports)
-      let copies = arrival.copies.compactMap { copy in
-        node(copy.node).map { (node: $0, delayMs: copy.delayMs) }
-      }
-      all.append(
-        Facts.Registration(
-          subject: instance, node: origin, at: arrival.at.milliseconds, copies: copies))
-    }
-    return all
-  }
 }

@@ -5,7 +5,7 @@ import Primitives
 // Finds the missed changes after which the logs show no repair.
 extension FactsBuilder {
   /// Fills `unprovedRepairs`: a wrong listing also ends when its instance goes away, although the fault goes on.
-  func addUnprovedRepairs(_ results: [OperationResult]) {
+  func addUnprovedRepairs(_ results: [OperationResult], _ table: ListingTable) {
     var timely: TimelyChanges?
     func check(_ source: String, on node: NodeID, _ channel: Channel, since: Instant, arrived: Bool)
     {
@@ -13,24 +13,28 @@ extension FactsBuilder {
       let isRead = clusterState.coverage.shows(log, on: node, at: since, proof: .none) != .missing
       // With the log that would show a fault going on, a late arrival is the repair.
       if arrived, isRead { return }
-      timely = timely ?? TimelyChanges(results, clusterState)
+      timely = timely ?? TimelyChanges(results, table)
       guard timely?.reached(node, through: channel, after: since) == false else { return }
       facts.unprovedRepairs.append(
         Facts.UnprovedRepair(source: source, node: nodeName(node), missingLog: isRead ? nil : log))
     }
 
-    let unexplained = facts.operations.borrowed.filter { $0.hasLag }.flatMap { operation in
-      operation.effects.filter { $0.lag?.isCertain == true && $0.lag?.cause == nil }
-        .map { (operation.id, $0.node) }
-    }
-    let nodesByID = Dictionary(grouping: unexplained, by: \.0).mapValues { $0.map(\.1) }
+    let unexplained = facts.operations.borrowed.filter { $0.isOverdue }.map { operation in
+      (
+        operation.id,
+        operation.deliveries.borrowed.indices { $0.isCertainlyOverdue && $0.cause == nil }
+      )
+    }.filter { !$1.isEmpty }
+    let nodesByID = Dictionary(firstOf: unexplained)
     for result in results
-    where !nodesByID.isEmpty && result.effects.contains(where: { $0.lag != nil }) {
+    where !nodesByID.isEmpty
+      && result.deliveries.contains(where: { $0.lackedMs > Tolerance.usualSync })
+    {
       let id = id(of: result.operation)
-      for effect in result.effects where nodesByID[id]?.contains(nodeName(effect.node)) == true {
+      for delivery in nodesByID[id, default: []].map({ result.deliveries[$0] }) {
         check(
-          id, on: effect.node, clusterState.channel(of: result.operation),
-          since: result.operation.start, arrived: effect.state == .applied)
+          id, on: delivery.node, clusterState.channel(of: result.operation),
+          since: result.operation.start, arrived: delivery.to != nil)
       }
     }
     for row in facts.wrongListings.borrowed.filter({ $0.isUnexplainedMiss }) {
@@ -46,19 +50,21 @@ extension FactsBuilder {
 private struct TimelyChanges {
   private var last: [NodeID: [Channel: Instant]] = [:]
 
-  init(_ results: [OperationResult], _ cluster: ClusterState) {
+  init(_ results: [OperationResult], _ table: ListingTable) {
     results.borrowed.visit { result in
-      for effect in result.effects where effect.state == .applied && effect.lag == nil {
-        record(result.operation.start, on: effect.node, cluster.channel(of: result.operation))
-      }
+      record(
+        result.deliveries, at: result.operation.start,
+        table.history.cluster.channel(of: result.operation))
     }
-    cluster.eachArrival { arrival in
-      for copy in arrival.copies { record(arrival.at, on: copy.node, .distro) }
+    table.eachChange { one in
+      record(one.deliveries.filter { $0.node != one.line.node }, at: one.line.at, .distro)
     }
   }
 
-  private mutating func record(_ time: Instant, on node: NodeID, _ channel: Channel) {
-    last[node, default: [:]][channel] = max(time, last[node]?[channel] ?? time)
+  private mutating func record(_ deliveries: [Delivery], at time: Instant, _ channel: Channel) {
+    for one in deliveries where one.to != nil && one.lackedMs <= Tolerance().lag {
+      last[one.node, default: [:]][channel] = max(time, last[one.node]?[channel] ?? time)
+    }
   }
 
   func reached(_ node: NodeID, through channel: Channel, after time: Instant) -> Bool {

@@ -36,8 +36,8 @@ extension FactsBuilder {
     -> [Facts.WrongListing]
   {
     let (rows, moment) = (table.rows, table.history.moment)
-    let lags = Dictionary(
-      firstOf: facts.operations.borrowed.filter { $0.hasLag }.map { ($0.id, $0.effects) })
+    let overdue = Dictionary(
+      firstOf: facts.operations.borrowed.filter { $0.isOverdue }.map { ($0.id, $0.deliveries) })
     let subscribers = Dictionary(
       uniqueKeysWithValues: Set(shown.map { rows[$0.row].subscribers }).map {
         ($0, $0.compactMap(name).sorted())
@@ -48,9 +48,8 @@ extension FactsBuilder {
       subjects[row.key] = instance
       var made = Facts.WrongListing(row, instance, on: nodeName(row.node), at: moment)
       made.operations = row.operations.map { id(of: clusterState.operations[$0]) }
-      let lagCause = made.operations.first.flatMap { lags[$0] }?.first { $0.node == made.node }?
-        .lag?.cause
-      made.cause = lagCause ?? row.cause(among: problems).map { facts.nodeProblems[$0].id }
+      let delivery = made.operations.first.flatMap { overdue[$0] }?.first { $0.node == made.node }
+      made.cause = delivery?.cause ?? row.cause(among: problems).map { facts.nodeProblems[$0].id }
       made.finding = finding.map { facts.findings.borrowed.withElement(at: $0) { $0.id } }
       made.evidence = evidence.ids(row.evidence)
       made.subscribers = subscribers[row.subscribers, default: []]
@@ -61,15 +60,15 @@ extension FactsBuilder {
     }
   }
 
-  /// The histories to draw: the archived ones, and as many again of those with a wrong listing.
+  /// The histories to draw: those that the store has chosen, and as many again of those with a wrong listing.
   ///
   /// With `--since` or `--until`, only those that were asked for, that `calls` went to, or that changed in that time.
   func drawnRecords(of table: ListingTable, _ rows: [ShownRow], _ calls: [FailedCalls])
     -> [InstanceRecord]
   {
     let keys = rows.reversed().map { table.rows[$0.row].key }
-    let wrong = Set(keys.distinct.prefix(HistoryArchive.maxCount))
-    let all = table.records(archivedOrIn: wrong).map { record in
+    let wrong = Set(keys.distinct.prefix(ListingStore.maxCount))
+    let all = table.records(drawnOrIn: wrong).map { record in
       var drawn = record
       drawn.tracks = table.history.withAllAbsences(record.tracks)
       return drawn

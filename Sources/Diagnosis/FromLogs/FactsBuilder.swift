@@ -17,9 +17,11 @@ package final class FactsBuilder {
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
   package var countsInstances = false
-  /// Whether to add what only `sync` and `heartbeats` show: all registrations, connections and the lines of heartbeats.
+  /// Whether to add what only `sync` and `heartbeats` show: connections and the lines of heartbeats.
   package var answersQuestions = false
   private(set) lazy var publications = answersQuestions ? clusterState.publications : [:]
+  /// Whether an output counts the registrations and departures that all nodes showed in time.
+  package var listsTimelyChanges = true
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
   package var search: Facts.Search?
@@ -100,8 +102,9 @@ package final class FactsBuilder {
   ///
   /// Records are cited and numbered before anything is converted, since the facts refer to them by number.
   package func build(
-    _ assessment: LogAssessment, results: [OperationResult], texts: some EvidenceLoader
+    _ assessment: LogAssessment, texts: some EvidenceLoader
   ) -> Facts {
+    let results = assessment.results
     let concluded = withPodOutages(assessment)
     let standing = concluded.findings.borrowed.filter(retention.shows)
     let shown = select(from: assessment, results, standing: standing, problems: concluded.problems)
@@ -116,14 +119,14 @@ package final class FactsBuilder {
     addMembers(findings: standing, history: table.history)
     addGaps(besides: concluded.problems)
     addResults(shown, results, table)
-    addUnprovedRepairs(results)
+    addUnprovedRepairs(results, table)
     facts.timelines = shown.records.map {
       timeline($0, table.history, consumers: consumerRecords[$0.key, default: []])
     }
     facts.consumers = consumers(shown.calls)
     facts.status = statusQuery.map { status($0, table.source) }
     if countsInstances { facts.instanceCounts = instanceCounts(table.source) }
-    if answersQuestions { facts.registrations = registrations }
+
     recordOmitted(omittedHistoryCount, from: "timelines")
     if comparesNodes { recordOmitted(table.omittedRowCount, from: "wrongListings") }
     recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
@@ -139,7 +142,9 @@ package final class FactsBuilder {
     let index = NodeProblemIndex(shown.problems)
     facts.findings = findings(shown.findings, shown.problems)
     facts.nodeProblems = shown.problems.map(nodeProblem)
-    facts.operations = operations(at: shown.operations, in: results, index)
+    let explanations = DelayExplanations(index, table)
+    facts.operations = operations(at: shown.operations, in: results, explanations)
+    facts.providerChanges = providerChanges(explanations, findings: shown.rows)
     facts.unresolvedIssues = unresolvedIssues(shown.issues, shown.problems)
     facts.retriedClicks = unresolvedIssues(shown.retriedClicks, shown.problems)
     facts.wrongListings = wrongListings(shown.rows, of: table, index)
@@ -158,13 +163,14 @@ package final class FactsBuilder {
     for place in places where !results[place].findings.isEmpty {
       let result = results[place]
       let own = assessment.requests.findings(of: result).filter(selection.includes)
-      if result.lostOfflineState != nil { lostOfflineStates.insert(result.operation.id) }
+      if result.fate.lostStateAt != nil { lostOfflineStates.insert(result.operation.id) }
       if let opener = own.first?.opener { requestKinds[opener.ref] = result.operation.kind }
       findings += own
     }
     findings += standing.borrowed.filter(selection.includes)
     truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
     var rows = shownRows(of: assessment.listings, findings)
+    findings += lateProviderChanges(assessment)
     truncate(&rows, "wrongListings", on: { assessment.listings.rows[$0.row].end }, by: >)
     let calls = findings.borrowed.filter { $0.isAboutCalls }.compactMap(\.calls)
     // Problems are derived from all node and link findings, including those that filters exclude.
@@ -177,6 +183,18 @@ package final class FactsBuilder {
       issues: assessment.issues.filter(selection.includes),
       retriedClicks: assessment.requests.retried.filter(selection.includes), rows: rows,
       calls: calls, records: drawnRecords(of: assessment.listings, rows, calls))
+  }
+
+  /// The findings about registrations and departures that were late or never arrived.
+  ///
+  /// The finding of a wrong listing reports their harm, so beside that they are only information, for the JSON report.
+  private func lateProviderChanges(_ assessment: LogAssessment) -> [Finding] {
+    let isRestated = selection.includes(.wrongListing)
+    guard comparesNodes, listsAllCauses || !isRestated else { return [] }
+    var all = assessment.providerFindings.filter { selection.includes($0) && retention.shows($0) }
+    truncate(&all, "findings", on: \.began, by: <)
+    for index in all.indices where isRestated { all[index].severity = .info }
+    return all
   }
 
   /// The indices of the operations that are listed individually; routine ones that no finding cites are only counted.
@@ -243,9 +261,9 @@ package final class FactsBuilder {
   private func cite(_ result: OperationResult) {
     evidence.cite(result.operation.evidence)
     if answersQuestions, let tally = result.heartbeats { evidence.cite(tally.evidence) }
-    result.effects.borrowed.visit { effect in
-      evidence.cite(effect.evidence)
-      if let back = effect.back { evidence.cite(back.evidence) }
+    result.deliveries.borrowed.visit { delivery in
+      evidence.cite(delivery.evidence)
+      if let back = delivery.back { evidence.cite(back.evidence) }
     }
     for cause in result.differential where !cause.evidence.isEmpty { evidence.cite(cause.evidence) }
     for candidate in result.operation.candidates { evidence.cite(candidate.evidence) }

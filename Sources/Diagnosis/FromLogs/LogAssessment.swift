@@ -14,8 +14,8 @@ package struct LogAssessment {
     package var isRejected: (Finding) -> Bool = { _ in false }
     /// False if a log mixes the lines of several nodes.
     package var comparesNodes = true
-    /// The stored replays of the instances that requests were about.
-    package var archive = HistoryArchive()
+    package var store = ListingStore()
+    package var rules = DeliveryRules()
     /// Selects the services and hosts whose histories are wanted even if they are routine.
     package var isAsked: ((ServiceID, NameID) -> Bool)?
     package var threads = 1
@@ -23,6 +23,9 @@ package struct LogAssessment {
     package init() {}
   }
 
+  /// The results of the operations, with the deliveries that the whole tracks show.
+  package let results: [OperationResult]
+  private let rules: DeliveryRules
   package let collections: [NodeID: [GarbageCollection]]
   package let triage: ErrorTriage
   package let requests: UnfinishedRequests
@@ -43,7 +46,7 @@ package struct LogAssessment {
 
   /// Assesses the results of operations and the `standing` findings, which belong to no operation.
   package init(
-    _ results: [OperationResult], standing: [Finding], _ clusterState: ClusterState,
+    _ given: [OperationResult], standing: [Finding], _ clusterState: ClusterState,
     _ context: Context = Context()
   ) {
     var settled = standing.borrowed.map { finding in
@@ -58,18 +61,15 @@ package struct LogAssessment {
     let found = NodeProblemFinder.of(
       settled, at: clusterState.now, clusterState, collections: collections)
     triage = ErrorTriage(
-      consume settled, beside: results.flatMap { $0.findings }, problems: found, clusterState)
+      consume settled, beside: given.flatMap { $0.findings }, problems: found, clusterState)
     problems = context.comparesNodes ? found : []
     let history = ClusterHistory(clusterState, problems: problems)
-    let records = InstanceRecords(history, archive: context.archive, results)
+    let records = InstanceRecords(history, store: context.store, given)
     let threads = clusterState.isFinished ? context.threads : 1
-    // tools/check/check-threads verifies that these two only read what they share.
-    let (listings, requests) = WorkerThread.both(
-      { ListingTable(records, isAsked: context.isAsked, threads: threads) },
-      and: { [records = threads > 1 ? records.detached() : records] in
-        UnfinishedRequests(results, clusterState, records: records)
-      }, isAllowed: threads > 1)
-    self.listings = listings
+    let listings = ListingTable(records, isAsked: context.isAsked, threads: threads)
+    let results = context.rules.completing(given, from: listings)
+    let requests = UnfinishedRequests(results, clusterState, records: records)
+    (self.listings, self.results, rules) = (listings, results, context.rules)
     let detected = Self.excusingMaintenance(triage.findings, found)
     self.requests = requests
     issues =
@@ -79,7 +79,7 @@ package struct LogAssessment {
     func isUsable(_ finding: Finding) -> Bool {
       context.comparesNodes && !context.isRejected(finding) && !context.isDoubtful(finding)
     }
-    malfunctions = listings.malfunctions(besides: detected).filter(isUsable)
+    malfunctions = listings.malfunctions(besides: detected, results).filter(isUsable)
     let drops = listings.dropFindings(besides: issues)
     let others = listings.findings(besides: ofOperations + detected + malfunctions, issues: issues)
     listingFindings = malfunctions + (drops + others).filter(isUsable)
@@ -90,6 +90,15 @@ package struct LogAssessment {
     all += rest
     all += listingFindings
     findings = all
+  }
+
+  /// The findings about the registrations and departures without a request.
+  var providerFindings: [Finding] {
+    var all: [Finding] = []
+    listings.eachChange(over: rules.givenLateLimit ?? Tolerance.usualSync) {
+      all += rules.findings(of: $0, listings.history.cluster)
+    }
+    return all
   }
 
   package var conclusions: Retention.Conclusions { (findings, problems, requests, issues) }

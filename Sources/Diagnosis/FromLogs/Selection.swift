@@ -1,5 +1,5 @@
 import Analysis
-package import Detectors
+import Detectors
 package import Primitives
 
 /// The findings and the time range that the options of a run select.
@@ -33,9 +33,11 @@ package struct Selection {
   }
 
   func includes(_ finding: Finding) -> Bool {
-    let rule = finding.rule.rawValue
-    guard only.isEmpty || only.contains(rule), !skip.contains(rule) else { return false }
-    return includes(from: finding.began, to: finding.ended)
+    includes(finding.rule) && includes(from: finding.began, to: finding.ended)
+  }
+
+  func includes(_ rule: Rule) -> Bool {
+    (only.isEmpty || only.contains(rule.rawValue)) && !skip.contains(rule.rawValue)
   }
 
   func includes(_ operation: Operation, under retention: Retention) -> Bool {
@@ -47,13 +49,13 @@ package struct Selection {
 // What `--since` and `--until` leave out of a report.
 extension FactsBuilder {
   /// True if the selection leaves something out, so that only the whole facts can number the incidents.
-  package func hidesAnything(of assessment: LogAssessment, results: [OperationResult]) -> Bool {
+  package func hidesAnything(of assessment: LogAssessment) -> Bool {
     guard selection.hasTimeRange || !selection.hasAllRules else { return false }
     guard pods == nil, assessment.findings.allSatisfy(selection.includes),
       assessment.issues.allSatisfy(selection.includes),
       assessment.problems.allSatisfy(selection.includes)
     else { return true }
-    return !results.allSatisfy { result in
+    return !assessment.results.allSatisfy { result in
       selection.includes(result.operation, under: retention)
         && result.findings.allSatisfy(selection.includes)
     }
@@ -61,7 +63,7 @@ extension FactsBuilder {
 
   /// Builds the facts that the options select from the `whole` diagnosis; an incident keeps its cause.
   package func build(
-    _ assessment: LogAssessment, results: [OperationResult], texts: some EvidenceLoader,
+    _ assessment: LogAssessment, texts: some EvidenceLoader,
     selecting whole: Diagnosis
   ) -> Facts {
     let selected = whole.occurrences.filter {
@@ -71,7 +73,7 @@ extension FactsBuilder {
       selection.includes(beginning: Instant($0.start))
     }
     selectedCauses = Set(begun.map(\.id))
-    var part = build(assessment, results: results, texts: texts)
+    var part = build(assessment, texts: texts)
     part.relate(to: whole)
     return part
   }

@@ -92,7 +92,7 @@ extension Incident {
   /// Whether a node fell behind, and no node problem explains that.
   package var isLag: Bool {
     guard nodeProblems.isEmpty else { return false }
-    return operations.first?.hasLag == true || findings.first?.isStaleListing == true
+    return operations.first?.isOverdue == true || findings.first?.isStaleListing == true
   }
 
   /// When the fault began; a request that it spoiled can be older.

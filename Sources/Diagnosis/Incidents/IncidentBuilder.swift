@@ -184,15 +184,15 @@ package struct IncidentBuilder {
       grouping: rows.borrowed.indices { $0.isCertain && !$0.operations.isEmpty }
     ) { rows[$0].operations[0] }.mapValues { $0.map { rows[$0] }.longestMs }
     func weight(_ operation: Facts.Operation) -> (Int, Int, Int, Int, Int64, Int) {
-      let lags = operation.lags
+      let late = operation.overdue
       let isConfirmed = incident.harm.isEmpty || contradicted[operation.id] != nil
-      let certain = isConfirmed ? lags.filter(\.isCertain) : []
+      let certain = isConfirmed ? late.filter(\.isCertain) : []
       let wasCalled = !certain.isEmpty && called.contains(operation.subject.service)
-      let isLateOffline = operation.hasLag && operation.isOffline
+      let isLateOffline = operation.isOverdue && operation.isOffline
       return (
         certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
         open.contains(operation.id) ? 1 : 0, wasCalled ? 1 : 0, isLateOffline ? 1 : 0,
-        contradicted[operation.id] ?? lags.map(\.milliseconds).max() ?? 0,
+        contradicted[operation.id] ?? late.longestMs,
         operation.evidence.compactMap { severities[$0] }.max() ?? 0
       )
     }
@@ -205,7 +205,7 @@ package struct IncidentBuilder {
     if incident.departure != nil { return .hostLeft }
     let faults = incident.findings.borrowed.filter { $0.severity >= .warning && !$0.isEmptyService }
     let hasFailed =
-      incident.operations.contains(where: \.hasLag)
+      incident.operations.contains(where: \.isOverdue)
       || incident.unresolvedIssues.contains { $0.operation != nil }
       || faults.contains(where: \.isAboutOperation)
     if hasFailed, !incident.operations.isEmpty { return .operation }

@@ -68,8 +68,10 @@ struct IncidentGrouping {
     if scope.hasSeveralWriters, !incident.nodeProblems.isEmpty { return true }
     // The operator of a single server already knows about its orderly restarts.
     if !incident.nodeProblems.allSatisfy(\.isUneventfulOutage) { return true }
-    let lags = incident.operations.flatMap(\.lags)
-    guard lags.allSatisfy(\.isOver), lags.allSatisfy(scope.hasAcknowledged) else { return true }
+    let late = incident.operations.flatMap(\.deliveries).filter(\.isOverdue)
+    guard !late.contains(where: \.isOngoing), late.allSatisfy(scope.hasAcknowledged) else {
+      return true
+    }
     return incident.findings.borrowed.contains { $0.severity >= .warning || $0.isHostLoss }
   }
 
@@ -158,8 +160,8 @@ private enum Similarity: Hashable {
       self = .failedCalls(kind: main?.kind, service: main?.calls?.service)
     case .emptyService: self = .emptyService(reason)
     case .operation, .loggedError, .other:
-      if let operation = incident.operations.first, operation.hasLag {
-        self = .lag(nodes: operation.effects.filter { $0.lag != nil }.map(\.node))
+      if let operation = incident.operations.first, operation.isOverdue {
+        self = .lag(nodes: operation.deliveries.filter(\.isOverdue).map(\.node))
       } else if let main = incident.mainFinding {
         self = .finding(kind: main.kind)
       } else if let reason {
@@ -195,7 +197,7 @@ extension Incident {
 
   /// How close it came to the lists, from an error outside Nacos to a change that a node missed.
   fileprivate var reach: Int {
-    if operations.contains(where: \.hasLag) { return 3 }
+    if operations.contains(where: \.isOverdue) { return 3 }
     if !subjects.isEmpty { return 2 }
     return kind != .loggedError || findings[0].isAboutNacos ? 1 : 0
   }

@@ -127,8 +127,8 @@ struct IncidentLinks {
       for id in operations[index].evidence where citedIDs.contains(id) { byEvidence[id] = index }
     }
     for case .operation(let index) in troubles.map(\.member) {
-      for effect in operations[index].effects {
-        join(.operation(index), effect.lag.flatMap { causesByID[$0.cause] }, isShown: true)
+      for delivery in operations[index].deliveries where delivery.isOverdue {
+        join(.operation(index), causesByID[delivery.cause], isShown: true)
       }
     }
     for (index, issue) in facts.unresolvedIssues.enumerated() {

@@ -56,7 +56,7 @@ package struct Trouble {
     }.map { index in
       findings.withElement(at: index) { Trouble($0, at: index, surroundings) }
     }
-    all += operations.indices { $0.hasLag || $0.hasServerErrorStatus }.map { index in
+    all += operations.indices { $0.isOverdue || $0.hasServerErrorStatus }.map { index in
       operations.withElement(at: index) { Trouble($0, at: index, surroundings) }
     }
     all += facts.unresolvedIssues.enumerated().map { Trouble($1, at: $0, surroundings) }
@@ -98,11 +98,11 @@ package struct Trouble {
   private init(_ operation: Facts.Operation, at index: Int, _ surroundings: Surroundings) {
     member = .operation(index)
     start = operation.began ?? 0
-    standsAlone = operation.hasLag
-    isSevere = operation.hasLag
-    guard !operation.lags.contains(where: surroundings.scope.hasAcknowledged) else { return }
+    standsAlone = operation.isOverdue
+    isSevere = operation.isOverdue
+    guard !operation.overdue.contains(where: surroundings.scope.hasAcknowledged) else { return }
     needs = surroundings.possible([.distro, .raft])
-    if operation.hasLag { relateToCluster(until: start, leads: true) }
+    if operation.isOverdue { relateToCluster(until: start, leads: true) }
   }
 
   private init(_ issue: Facts.UnresolvedIssue, at index: Int, _ surroundings: Surroundings) {

@@ -21,13 +21,3 @@ extension Facts.Operation {
     package let until: Int64?
   }
 }
-
-extension Facts {
-  /// A registration, and the other nodes that got it within the usual time.
-  package struct Registration: Sendable {
-    package internal(set) var subject: Subject
-    package let node: InputText
-    package let at: Int64
-    package let copies: [(node: InputText, delayMs: Int64)]
-  }
-}

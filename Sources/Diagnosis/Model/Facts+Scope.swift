@@ -56,8 +56,8 @@ extension Facts {
     var hasSeveralWriters: Bool { writers.count > 1 }
 
     /// An acknowledged problem is no longer in the facts, but is still the cause of its lags.
-    func hasAcknowledged(causeOf lag: PropagationLag) -> Bool {
-      lag.cause.map(knownIDs.contains) == true
+    func hasAcknowledged(causeOf delivery: Delivery) -> Bool {
+      delivery.cause.map(knownIDs.contains) == true
     }
   }
 

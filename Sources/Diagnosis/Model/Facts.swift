@@ -22,8 +22,8 @@ package struct Facts: Sendable {
   package var operations: [Operation] = []
   /// Counts of the routine operations, such as registrations, that `operations` omits because no finding cites them.
   package var uncited: [Operation.Kind: Int] = [:]
-  /// The ordinary registrations, if the delays of all changes were asked for.
-  package var registrations: [Registration] = []
+  /// In time order. Those that all nodes showed in time are left out unless an output counts them.
+  package var providerChanges: [ProviderChange] = []
   package var findings: [Finding] = []
   /// False for a stored report of a release that had neither node problems nor unresolved issues.
   package var includesNodeProblems = true

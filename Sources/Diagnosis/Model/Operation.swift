@@ -25,35 +25,13 @@ extension Facts {
     package var status: Int?
     /// The previous weight (if known) and the new one, for an `update` that set the weight.
     package var weight: (from: Double?, to: Double)?
-    package var effects: [NodeEffect] = []
+    package var deliveries: [Delivery] = []
     package var differential: [Cause] = []
     /// Up to eight guesses at what an unidentified `write` request did, best first.
     package var candidates: [OperationCandidate] = []
     package var evidence: [String] = []
     @Boxed package var heartbeats: Heartbeats?
     @Boxed package var connection: OpenConnection?
-  }
-
-  package struct NodeEffect: Sendable {
-    package var node: InputText = ""
-    package var state = OperationEffect.State.notEvaluable
-    package var interval: Interval?
-    package var delayMs: (low: Int, high: Int)?
-    /// The kind of evidence for `state`: push-gap, datum or client-line; nil if the effect cannot be evaluated.
-    package var basis: String?
-    package var reason: OperationEffect.Reason?
-    package var evidence: [String] = []
-    package var lag: PropagationLag?
-  }
-
-  /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
-  package struct PropagationLag: Sendable {
-    /// How long the node kept listing the instance, in ms; if it still lists it, only the time observed so far.
-    package var milliseconds: Int64
-    package var isOver: Bool
-    package internal(set) var isCertain: Bool
-    /// Id of the node problem that caused the lag.
-    package var cause: String?
   }
 
   package struct Cause: Sendable {
@@ -96,12 +74,33 @@ extension Facts.Operation {
   /// True for a failed write request whose instance no log line names.
   package var isUnnamedFailure: Bool { kind == .write && subject.ip == nil && isRejected }
 
-  /// True for an offline, including one that only its lag identifies.
-  package var isOffline: Bool { kind == .offline || kind == .write && hasLag }
+  /// True for an offline, including one that only a late node identifies.
+  package var isOffline: Bool { kind == .offline || kind == .write && isOverdue }
 
   /// True if a node kept listing the instance for longer than usual, or may have.
-  package var hasLag: Bool { effects.contains { $0.lag != nil } }
-  var lags: [Facts.PropagationLag] { effects.compactMap(\.lag) }
+  package var isOverdue: Bool { deliveries.contains(where: \.isOverdue) }
+
+  /// The deliveries to the nodes that certainly did so or, if none did, to those that may have.
+  package var overdue: [Facts.Delivery] {
+    let certain = deliveries.filter(\.isCertainlyOverdue)
+    return certain.isEmpty ? deliveries.filter(\.isOverdue) : certain
+  }
+
+  /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
+  package func inferredNodes(in facts: Facts) -> [InputText] {
+    let timely = deliveries.filter { !$0.isOverdue }
+    let silent = timely.filter { $0.state == .notEvaluable }
+    guard !silent.isEmpty, let moment = timely.compactMap(\.interval?.to).max(),
+      let timeline = facts.timelines.borrowed.first(where: { $0.subject.isSame(as: subject) })
+    else { return [] }
+    return timeline.nodes.filter { history in
+      silent.contains { $0.node == history.node }
+        && history.periods.last { !$0.interval.begins(after: moment) }?.state == .offline
+    }.map(\.node)
+  }
+
+  /// True for a successful update to weight 0, which operators use instead of an offline.
+  package var setsZeroWeight: Bool { kind == .update && weight?.to == 0 && !isRejected }
 
   /// True for an offline, online, delete or deregister request that was not rejected.
   package var isAsked: Bool {

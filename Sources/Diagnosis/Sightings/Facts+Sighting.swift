@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Primitives
 
-// How a sighting continues the wrong listings, the charts, the lags and the tasks.
+// How a sighting continues the wrong listings, the charts, the deliveries and the tasks.
 extension Facts {
   mutating func apply(_ sighting: Sighting) {
     guard let time = sighting.at else { return }
@@ -29,7 +29,7 @@ extension Facts {
     }
   }
 
-  /// Carries the end of a row into the chart, the lags and the findings of its instance.
+  /// Carries the end of a row into the chart, the deliveries and the findings of its instance.
   private mutating func end(_ row: WrongListing) {
     let state: Timeline.State = row.kind == .stale ? .offline : .shown
     for index in timelines.indices where timelines[index].subject.isSame(as: row.subject) {
@@ -38,9 +38,12 @@ extension Facts {
       }
     }
     for index in operations.borrowed.indices(where: { row.operations.contains($0.id) }) {
-      if let place = operations[index].effects.firstIndex(where: { $0.node == row.node }) {
-        operations[index].effects[place].endLag(after: row.milliseconds)
-      }
+      operations[index].deliveries.arrive(on: row.node, after: row.milliseconds)
+    }
+    for index in providerChanges.indices
+    where providerChanges[index].subject.isSame(as: row.subject) {
+      providerChanges[index].deliveries.arrive(
+        on: row.node, after: row.to - providerChanges[index].at)
     }
     guard !wrongListings.contains(where: { !$0.isOver && $0.subject.isSame(as: row.subject) })
     else { return }
@@ -54,7 +57,7 @@ extension Facts {
     }
   }
 
-  /// Carries the charts and the lags of removed instances on to the present, where the logs end in another state.
+  /// Carries the charts and the deliveries of removed instances on to the present, where the logs end in another state.
   mutating func continueRemovals(with answers: MemberAnswers) {
     for index in timelines.indices {
       guard let removal = timelines[index].removalPeriods.last, removal.to == nil,
@@ -77,32 +80,32 @@ extension Facts {
       let last = timelines[index].nodes[place].periods.last, isListed != (last.state == .shown)
     else { return }
     let subject = timelines[index].subject
-    let effect = effect(ofRemoving: subject, at: removedAt, on: sighting.node)
+    let delivery = delivery(ofRemoving: subject, at: removedAt, on: sighting.node)
     guard isListed else {
       // A state that has just begun may be newer than the answer.
       if let began = last.from, answer.at - began <= Tolerance().lag { return }
       timelines[index].nodes[place].replaceEnd(from: answer.at, with: .gone)
-      if let effect {
-        operations[effect.operation].effects[effect.place].endLag(after: answer.at - removedAt)
+      if let delivery {
+        operations[delivery.operation].deliveries.arrive(
+          on: sighting.node, after: answer.at - removedAt)
       }
       return
     }
     guard let since = answer.listedAloneSince else { return }
     timelines[index].nodes[place].replaceEnd(from: since, with: .shown)
-    guard let effect else { return }
+    guard let delivery else { return }
     var row = WrongListing(
       .stale, subject, on: sighting.node, from: removedAt, to: answer.at, isOver: false)
-    row.operations = [operations[effect.operation].id]
-    row.cause = operations[effect.operation].effects[effect.place].lag?.cause
+    row.operations = [operations[delivery.operation].id]
+    row.cause = operations[delivery.operation].deliveries[delivery.place].cause
     add(row)
-    let lag = PropagationLag(
-      milliseconds: row.milliseconds, isOver: false, isCertain: true, cause: row.cause)
-    operations[effect.operation].effects[effect.place] = NodeEffect(
-      node: sighting.node, state: .notApplied, reason: .stillShown, lag: lag)
+    operations[delivery.operation].deliveries[delivery.place] = Delivery(
+      node: sighting.node, end: .missing, reason: .stillShown, leastMs: row.milliseconds,
+      isOngoing: true, isOverdue: true, cause: row.cause)
   }
 
-  /// The indices of the request that removed an instance, and of its effect on a node.
-  private func effect(
+  /// The indices of the request that removed an instance, and of its delivery to a node.
+  private func delivery(
     ofRemoving subject: Subject, at time: Int64, on node: InputText
   ) -> (operation: Int, place: Int)? {
     let earliest = time - Tolerance.sameRequest - Tolerance.sameMoment
@@ -110,7 +113,7 @@ extension Facts {
       guard operation.isAsked, operation.kind != .online else { return false }
       return operation.began ?? .min >= earliest && operation.subject.isSame(as: subject)
     }
-    guard let index, let place = operations[index].effects.firstIndex(where: { $0.node == node })
+    guard let index, let place = operations[index].deliveries.firstIndex(where: { $0.node == node })
     else { return nil }
     return (index, place)
   }
@@ -144,11 +147,11 @@ extension Facts.Subject {
   }
 }
 
-extension Facts.NodeEffect {
-  fileprivate mutating func endLag(after milliseconds: Int64) {
-    guard lag?.isOver == false else { return }
-    lag?.isOver = true
-    lag?.milliseconds = milliseconds
+extension [Facts.Delivery] {
+  /// Ends the delivery that a node still lacked when its logs ended.
+  fileprivate mutating func arrive(on node: InputText, after milliseconds: Int64) {
+    guard let index = firstIndex(where: { $0.node == node && $0.isOngoing }) else { return }
+    (self[index].end, self[index].isOngoing, self[index].leastMs) = (.arrived, false, milliseconds)
   }
 }
 

@@ -13,7 +13,7 @@ package struct LateChangeFeed {
 
   /// What stays the same when later lines identify a change better.
   private struct Key: Hashable {
-    let change: SyncDelays.Delay.Change
+    let change: Change.Kind
     let service: InputText?
     let ip: InputText?
     let node: InputText

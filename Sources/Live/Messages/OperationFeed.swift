@@ -145,7 +145,7 @@ extension OperationProgress: Trackable {
   fileprivate func changedAt(isFirst: Bool) -> Int64? {
     if isFirst { return operation.began }
     guard states.allSatisfy({ $0 == .applied }) else { return nil }
-    return operation.effects.compactMap(\.interval?.from).max()
+    return operation.deliveries.compactMap(\.interval?.from).max()
   }
 
   /// An operation for which no node waits any more, but which none has applied, is not over.

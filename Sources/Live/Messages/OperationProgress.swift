@@ -31,14 +31,14 @@ package struct OperationProgress {
     began = operation.began ?? 0
     isRecent = now ?? .max < began + Self.settlingMs
     let isExpected = isRecent && !operation.isRejected
-    states = operation.effects.map { effect in
-      if effect.lag?.isOver == false { return .waiting }
-      switch effect.state {
+    states = operation.deliveries.map { delivery in
+      if delivery.isOverdue, delivery.isOngoing { return .waiting }
+      switch delivery.state {
       case .applied: return .applied
       // A request that found no instance has changed nothing.
-      case .unchanged: return effect.reason == .already ? .applied : .unknown
+      case .unchanged: return delivery.reason == .already ? .applied : .unknown
       case .notApplied where isExpected, .notEvaluable where isExpected: return .waiting
-      case .notApplied: return .missed
+      case .notApplied: return delivery.end == .arrived ? .applied : .missed
       case .notEvaluable: return .unknown
       }
     }

@@ -15,6 +15,7 @@ package struct FinishedResults: Sendable {
     /// The ids of these findings, by the id of the node problem that caused them and is not finished itself.
     var consequences: [String: [String]] = [:]
     var operations: [Facts.Operation] = []
+    var providerChanges: [Facts.ProviderChange] = []
     var uncited: [Facts.Operation.Kind: Int] = [:]
     var wrongListings: [Facts.WrongListing] = []
     /// Those of the instances that had trouble.
@@ -46,6 +47,7 @@ package struct FinishedResults: Sendable {
     }
     batch.findings = before.findings.filter { isFinished($0.id, at: $0.lastKnownTime) }
     batch.operations = before.operations.filter { isFinished($0.id, at: $0.began) }
+    batch.providerChanges = before.providerChanges.filter { batch.period.contains($0.at) }
     batch.wrongListings = before.wrongListings.filter { $0.ended(before: horizon) }
     let findingIDs = Set(batch.findings.map(\.id))
     for problem in before.nodeProblems {
@@ -93,6 +95,8 @@ package struct FinishedResults: Sendable {
     }.sorted(on: \.start, by: <)
     facts.operations = Self.joined(batches.flatMap(\.operations), recent.operations, by: \.id)
       .sorted(on: { ($0.began ?? 0, $0.id) }, by: <)
+    facts.providerChanges =
+      batches.flatMap(\.providerChanges) + recent.providerChanges.filter { $0.at >= horizon }
     let unfinished = recent.wrongListings.filter { !$0.ended(before: horizon) }
     facts.wrongListings = (batches.flatMap(\.wrongListings) + unfinished).sorted(on: \.from, by: <)
     facts.timelines = timelines(continuedBy: recent.timelines, from: horizon)
@@ -141,7 +145,7 @@ package struct FinishedResults: Sendable {
       ids += finding.evidence + finding.alternatives.flatMap(\.evidence)
     }
     for operation in batch.operations {
-      ids += operation.evidence + operation.effects.flatMap(\.evidence)
+      ids += operation.evidence + operation.deliveries.flatMap(\.evidence)
       ids += operation.differential.flatMap(\.evidence) + operation.candidates.flatMap(\.evidence)
     }
     for timeline in batch.timelines {

@@ -56,7 +56,7 @@ extension JSONWriter {
         json.member("to", weight.to)
       }
     }
-    objects("effects", operation.effects) { $0.effect($1) }
+    objects("effects", operation.deliveries) { $0.delivery($1) }
     objects("differential", operation.differential) { $0.cause($1, reasons) }
     objects("candidates", operation.candidates) { json, candidate in
       json.member("kind", candidate.kind)
@@ -72,25 +72,25 @@ extension JSONWriter {
     member("interval", moment.interval)
   }
 
-  private mutating func effect(_ effect: Facts.NodeEffect) {
-    member("node", effect.node)
-    member("state", effect.state.rawValue)
-    member("interval", effect.interval)
-    object("delayMs", effect.delayMs) { json, delay in
-      json.member("low", delay.low)
-      json.member("high", delay.high)
+  private mutating func delivery(_ delivery: Facts.Delivery) {
+    member("node", delivery.node)
+    member("state", delivery.state.rawValue)
+    member("interval", delivery.interval)
+    object("delayMs", delivery.mostMs) { json, mostMs in
+      json.member("low", delivery.leastMs)
+      json.member("high", mostMs)
     }
-    if let lag = effect.lag {
+    if delivery.isOverdue {
       object("lag") { json in
-        json.member("ms", lag.milliseconds)
-        json.member("over", lag.isOver)
-        json.member("certain", lag.isCertain)
-        json.member("cause", lag.cause)
+        json.member("ms", delivery.milliseconds)
+        json.member("over", !delivery.isOngoing)
+        json.member("certain", delivery.isCertain)
+        json.member("cause", delivery.cause)
       }
     }
-    member("basis", effect.basis)
-    member("reason", repeated: effect.reason?.message)
-    member("evidence", effect.evidence)
+    member("basis", delivery.basis?.rawValue)
+    member("reason", repeated: delivery.reason?.message)
+    member("evidence", delivery.evidence)
   }
 
   private mutating func cause(_ cause: Facts.Cause, _ reasons: CauseReasons) {

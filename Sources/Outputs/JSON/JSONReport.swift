@@ -1,4 +1,5 @@
 import Primitives
+import Questions
 
 /// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
 ///
@@ -70,14 +71,14 @@ extension JSONWriter {
     objects("tasks", diagnosis.withoutKnown.tasks) { $0.task($1, of: facts) }
     objects("timelines", facts.timelines) { $0.timeline($1) }
     objects("sync", facts.sync) { $0.syncRow($1) }
-    objects("visibilityDelays", facts.visibilityDelays) { json, delay in
+    objects("visibilityDelays", SyncDelays(diagnosis).allNodes) { json, delay in
       json.member("node", delay.node)
-      json.member("count", delay.samples.count)
-      json.member("p50Ms", delay.percentile(50)?.milliseconds)
-      json.member("p99Ms", delay.percentile(99)?.milliseconds)
-      json.member("maxMs", delay.percentile(100)?.milliseconds)
-      json.member("notApplied", delay.notApplied)
-      json.member("unknown", delay.unknown)
+      json.member("count", delay.changeCount)
+      json.member("p50Ms", delay.percentile(50)?.least)
+      json.member("p99Ms", delay.percentile(99)?.least)
+      json.member("maxMs", delay.slowest?.least)
+      json.member("notApplied", delay.never.count)
+      json.member("unknown", delay.unknownCount)
     }
     objects("notEvaluable", facts.notEvaluable) { $0.notEvaluable($1) }
     objects("harmless", facts.harmless) { $0.harmless($1) }

@@ -139,10 +139,13 @@ package enum MetricsReport {
     file.add(
       "sync_failures", "Distro copies that failed in a current disruption.", ["from", "to"],
       failures)
-    let lags = Dictionary(firstOf: facts.visibilityDelays.map { ($0.node, $0.pending) })
+    let pending = facts.operations.borrowed.filter { $0.isOverdue }.flatMap(\.deliveries).filter {
+      $0.isOngoing && $0.isCertain
+    }
+    let lags = Dictionary(pending.map { ($0.node, $0.milliseconds) }, uniquingKeysWith: max)
     file.add(
       "sync_lag_seconds", "How long a node has lacked an offline or removal; 0 if it lacks none.",
-      ["node"], durations(of: facts.nodes) { lags[$0.id]??.milliseconds ?? 0 }, merge: .highest)
+      ["node"], durations(of: facts.nodes) { lags[$0.id] ?? 0 }, merge: .highest)
   }
 
   private static func addFailedCalls(of facts: Facts, since: Int64, to file: inout MetricsFile) {

@@ -23,7 +23,7 @@ package struct SyncOutput: QuestionOutput {
       + ["from", "node", "why", "incident"]
     let rows = (delays.never + delays.late).map { delay -> [String] in
       var row = [
-        String(delay.hasArrived), String(delay.milliseconds), cells.number(delay.atMostMs),
+        String(delay.hasArrived), String(delay.milliseconds), cells.number(delay.bounds.most),
       ]
       row += [cells.time(delay.at), delay.change.rawValue] + cells.subject(delay.subject)
       row += [cells.text(delay.origin), cells.text(delay.node)]
@@ -45,17 +45,17 @@ package struct SyncOutput: QuestionOutput {
       json.member("thresholdMs", delays.thresholdMs)
       json.member("changes", delays.changeCount)
       json.member("lateChanges", delays.lateChangeCount)
-      json.member("usualMs", delays.usual?.milliseconds)
+      json.member("usualMs", delays.usual?.least)
       json.member("nodesWithoutAccessLog", diagnosis.facts.nodes(without: .access))
       json.member("unmeasuredNodes", delays.unmeasuredNodes)
       json.member("unmeasuredRequests", delays.unmeasuredCount)
       json.objects("nodes", delays.nodes) { json, node in
         json.member("node", node.node)
         json.member("changes", node.changeCount)
-        json.member("medianMs", node.percentile(50)?.milliseconds)
-        json.member("p99Ms", node.percentile(99)?.milliseconds)
-        json.member("slowestMs", node.percentile(100)?.milliseconds)
-        json.member("never", node.neverCount)
+        json.member("medianMs", node.percentile(50)?.least)
+        json.member("p99Ms", node.percentile(99)?.least)
+        json.member("slowestMs", node.slowest?.least)
+        json.member("never", node.never.count)
       }
       json.objects("never", delays.never) { $0.delay($1, causes) }
       json.objects("delays", delays.late) { $0.delay($1, causes) }
@@ -71,8 +71,8 @@ extension JSONWriter {
     member("from", delay.origin)
     member("node", delay.node)
     member("delayMs", delay.milliseconds)
-    member("atMostMs", delay.atMostMs)
-    member("lowerBound", delay.isBound)
+    member("atMostMs", delay.bounds.most)
+    member("lowerBound", delay.bounds.areApart)
     member("why", causes.cause(of: delay)?.plainText)
     member("incident", causes.incident(of: delay))
   }

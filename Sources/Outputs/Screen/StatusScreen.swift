@@ -263,24 +263,24 @@ package struct StatusScreen {
     let start = RichText.toned(progress.operation.began.map(shortTime) ?? "–", .faint) + " "
     let full = start + OperationProgressLine(wording).line(progress)
     guard entryLines(full, writer).count > 1 else { return full }
-    func text(with effects: [Facts.NodeEffect]) -> RichText {
+    func text(with deliveries: [Facts.Delivery]) -> RichText {
       var operation = progress.operation
-      operation.effects = effects
+      operation.deliveries = deliveries
       let changed = OperationProgress(operation, now: facts.span.to) ?? progress
       return OperationProgressLine(wording).line(changed)
     }
-    let effects = zip(progress.operation.effects, progress.states)
-    let lacking = effects.filter { $1.isLacking }
-    let others = effects.filter { !$1.isLacking }.map(\.0).prioritizing { $0.lag != nil }
+    let deliveries = zip(progress.operation.deliveries, progress.states)
+    let lacking = deliveries.filter { $1.isLacking }
+    let others = deliveries.filter { !$1.isLacking }.map(\.0).prioritizing { $0.isOverdue }
     let upToOthers = start + text(with: lacking.map(\.0))
     guard !lacking.isEmpty, entryLines(upToOthers, writer).count > 1 else {
       return start + text(with: lacking.map(\.0) + others)
     }
     // The name of the instance leaves no room for them on the first line.
-    let marks = lacking.map { effect, state -> RichText in
+    let marks = lacking.map { delivery, state -> RichText in
       let mark: RichText =
         state == .waiting ? .toned(words(WordingFollow.waiting), .warning) : .toned("✗", .trouble)
-      return "\(words(effect.node)) \(mark)"
+      return "\(words(delivery.node)) \(mark)"
     }
     return start + marks.joined(separator: " ") + " · " + text(with: lacking.map(\.0) + others)
   }

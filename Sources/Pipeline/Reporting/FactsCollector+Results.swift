@@ -19,9 +19,11 @@ extension FactsCollector {
     builder.examples = examples
     builder.earlierEvidenceCount = finished.evidenceCount
     builder.listsAllCauses = plan.listsAllCauses
+    builder.listsTimelyChanges = plan.listsTimelyChanges
 
     var context = LogAssessment.Context()
     context.threads = plan.threads
+    context.rules = analyzer.detectors.operations.deliveryRules
     context.isDoubtful = hasGuessedTime
     context.comparesNodes = rejected.allowsComparingNodes
     if !rejected.problems.isEmpty { context.isRejected = { !rejected.allows($0) } }
@@ -33,9 +35,9 @@ extension FactsCollector {
       builder.askedNames = plan.askedNames
       builder.countsInstances = plan.countsInstances
       builder.answersQuestions = plan.answersQuestions
-      context.archive = analyzer.finishedArchive(pending, calls: detected.compactMap(\.calls))
+      context.store = analyzer.finishedListings(calls: detected.compactMap(\.calls))
       context.isAsked = builder.isAsked
-      builder.omittedHistoryCount = context.archive.leftOut
+      builder.omittedHistoryCount = context.store.leftOut
     }
     if !analyzer.clusterState.hasRoutineLines {
       results = results.map(\.withoutSilence)
@@ -45,11 +47,11 @@ extension FactsCollector {
     let standing = detected + evidenceFindings() + clockFindings()
     let assessment = LogAssessment(results, standing: standing, analyzer.clusterState, context)
 
-    guard builder.hidesAnything(of: assessment, results: results) else {
-      return builder.build(assessment, results: results, texts: texts)
+    guard builder.hidesAnything(of: assessment) else {
+      return builder.build(assessment, texts: texts)
     }
-    let whole = self.builder(base, rejected).build(assessment, results: results, texts: texts)
-    return builder.build(assessment, results: results, texts: texts, selecting: Diagnosis(whole))
+    let whole = self.builder(base, rejected).build(assessment, texts: texts)
+    return builder.build(assessment, texts: texts, selecting: Diagnosis(whole))
   }
 
   /// A builder that selects everything, and leaves out what only some outputs need.
@@ -61,6 +63,7 @@ extension FactsCollector {
     builder.ageLimit = ageLimit
     builder.retention = analyzer.retention
     builder.listsAllCauses = false
+    builder.listsTimelyChanges = false
     builder.pods = plan.pods.map { ($0.outages, $0.readAt, $0.errors) }
     if base.input.hasRecords, rejected.allowsComparingNodes {
       builder.memberViews = analyzer.detectors.memberViews(analyzer.clusterState, names: nodeNames)

@@ -62,7 +62,7 @@ struct FactsCollector {
       ($0.location, $0.node ?? "") < ($1.location, $1.node ?? "")
     }
     base.filters = plan.filters
-    base.lateLimitMs = analyzer.detectors.operations.givenLateLimit
+    base.lateLimitMs = analyzer.detectors.operations.deliveryRules.givenLateLimit
     base.context = plan.pods?.context.map { InputText($0) }
     let primary = analyzer.clusterState.primaryNodes
     if let first = analyzer.firstAt, let last = analyzer.lastAt {

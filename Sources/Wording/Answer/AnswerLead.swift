@@ -31,7 +31,7 @@ package struct AnswerLead {
     switch incident.kind {
     case .hostLeft, .failedCalls: return true
     case .operation:
-      return incident.mainFinding != nil || incident.operations.contains(where: \.hasLag)
+      return incident.mainFinding != nil || incident.operations.contains(where: \.isOverdue)
     case .nodeProblem:
       return facts.nodes.count > 1 || !incident.nodeProblems.allSatisfy(\.isPlainDowntime)
     case .loggedError, .emptyService, .other:

@@ -42,8 +42,8 @@ package struct ShortAnswerBuilder {
     }
     let operations = facts.operations
     longestLags = Deferred {
-      operations.borrowed.indices { $0.hasLag }
-        .sorted(on: { operations[$0].effects.compactMap(\.lag?.milliseconds).max() ?? 0 }, by: >)
+      operations.borrowed.indices { $0.isOverdue }
+        .sorted(on: { operations[$0].overdue.longestMs }, by: >)
     }
   }
 

@@ -42,10 +42,10 @@ struct OperationsAppendix: SectionBuilder {
     if let cited = wording.index.worst(of: place), cited.severity >= .notice {
       return 10 + cited.severity.rank
     }
-    let effects = facts.operations[place].effects
-    if effects.contains(where: { $0.state == .notApplied }) { return 3 }
+    let deliveries = facts.operations[place].deliveries
+    if deliveries.contains(where: { $0.state == .notApplied }) { return 3 }
     if facts.operations[place].identified != .proved { return 2 }
-    return effects.contains { $0.state == .notEvaluable } ? 1 : 0
+    return deliveries.contains { $0.state == .notEvaluable } ? 1 : 0
   }
 
   private func operation(_ operation: Facts.Operation) -> DocumentBlock {
@@ -63,10 +63,10 @@ struct OperationsAppendix: SectionBuilder {
       parts.insert(wording.interval(place.interval), at: 0)
     }
     // The effect on each node, such as "node1: took effect within 0.6 s [e4]".
-    let effects = groups(of: operation).map { group in
+    let deliveries = groups(of: operation).map { group in
       [group.says, wording.links(group.lines, limit: 2)].joined(separator: " ")
     }
-    let items = effects + CandidateCauseList(wording).causes(operation.differential)
+    let items = deliveries + CandidateCauseList(wording).causes(operation.differential)
     let blocks =
       [.paragraph(parts.joined(separator: " · "))] + wording.bulleted(items) + candidates(operation)
     return .part(operations.describe(operation), level: 4, blocks)
@@ -76,9 +76,11 @@ struct OperationsAppendix: SectionBuilder {
   ///
   /// A large group names only a few nodes, first those that received or executed the request.
   private func groups(of operation: Facts.Operation) -> [(says: RichText, lines: [String])] {
-    let effects = operation.effects.map { (node: $0.node, shown: shown($0), lines: $0.evidence) }
+    let deliveries = operation.deliveries.map {
+      (node: $0.node, shown: shown($0), lines: $0.evidence)
+    }
     let involved = [operation.requestedAt?.node, operation.executedAt?.node]
-    return effects.grouped(by: \.shown.plainText).map { group in
+    return deliveries.grouped(by: \.shown.plainText).map { group in
       var nodes = group.map(\.node)
       if nodes.count > NodeProblemGroup.manyNodes {
         nodes = nodes.filter { involved.contains($0) } + nodes.filter { !involved.contains($0) }
@@ -89,11 +91,11 @@ struct OperationsAppendix: SectionBuilder {
   }
 
   /// Describes an operation's effect on one node: applied with its delay, not applied, unchanged or unknown.
-  private func shown(_ effect: Facts.NodeEffect) -> RichText {
-    let reason = effect.reason.map { wording.localized($0.message) } ?? RichText()
-    switch effect.state {
+  private func shown(_ delivery: Facts.Delivery) -> RichText {
+    let reason = delivery.reason.map { wording.localized($0.message) } ?? RichText()
+    switch delivery.state {
     case .applied:
-      let says = words(WordingNote.inEffect(time: operations.duration(effect)))
+      let says = words(WordingNote.inEffect(time: operations.duration(delivery)))
       return [says, reason].joined(separator: words.comma)
     case .notApplied:
       return [.strong(words(WordingTerm.notApplied)), reason].joined(separator: words.colon)
@@ -120,7 +122,7 @@ struct OperationsAppendix: SectionBuilder {
     var kind: Facts.Operation.Kind
     var status: Int
     /// The number of nodes in each state.
-    var states: [OperationEffect.State: Int]
+    var states: [Delivery.State: Int]
     var severity: Severity?
     var finding: String?
   }
@@ -130,7 +132,7 @@ struct OperationsAppendix: SectionBuilder {
     let operation = facts.operations[place]
     return SimilarityKey(
       kind: operation.kind, status: operation.status ?? 0,
-      states: Dictionary(operation.effects.map { ($0.state, 1) }, uniquingKeysWith: +),
+      states: Dictionary(operation.deliveries.map { ($0.state, 1) }, uniquingKeysWith: +),
       severity: worst?.severity, finding: worst?.kind)
   }
 
@@ -171,11 +173,11 @@ struct OperationsAppendix: SectionBuilder {
   }
 
   private func shownEach(_ operation: Facts.Operation) -> RichText {
-    guard operation.effects.count <= NodeProblemGroup.manyNodes else {
+    guard operation.deliveries.count <= NodeProblemGroup.manyNodes else {
       return wording.abbreviatedList(
         groups(of: operation).map(\.says), Wording.maxNames, separator: words.semicolon)
     }
-    return operation.effects.map { words($0.node) + words.colon + shown($0) }
+    return operation.deliveries.map { words($0.node) + words.colon + shown($0) }
       .joined(separator: words.comma)
   }
 }

@@ -26,7 +26,7 @@ extension IncidentTimeline {
     if let main { rows = milestone(at: main.began, .essential) { describe(main) } }
     let changes = history.map { listChanges(of: $0, after: main) } ?? []
     if let history { rows += milestones(for: changes, of: history) }
-    if let main, changes.first?.isDeparture != true { rows += effects(of: main) }
+    if let main, changes.first?.isDeparture != true { rows += deliveries(of: main) }
     for listings in incident.harm.instances {
       if history?.subject.isSame(as: listings[0].subject) == true { continue }
       if let main, listings[0].operations.contains(main.id) { continue }
@@ -85,14 +85,14 @@ extension IncidentTimeline {
   }
 
   /// When the prompt and the late nodes applied an operation whose effect no history shows.
-  private func effects(of operation: Facts.Operation) -> [Milestone] {
-    let lagging = operation.effects.filter { $0.lag?.isCertain == true }.map(\.node)
-    let applied = operation.effects.filter { $0.state == .applied }
-    return applied.grouped { $0.lag == nil }.flatMap { alike in
+  private func deliveries(of operation: Facts.Operation) -> [Milestone] {
+    let lagging = operation.deliveries.filter(\.isCertainlyOverdue).map(\.node)
+    let applied = operation.deliveries.filter { $0.state == .applied }
+    return applied.grouped(by: \.isOverdue).flatMap { alike in
       let instance = wording.instanceName(operation.subject)
       let nodes = wording.enumeration(alike.map(\.node))
       var text = words(WordingMilestone.applies(instance: instance, nodes: nodes))
-      if alike[0].lag == nil { text += stillListing(lagging) }
+      if !alike[0].isOverdue { text += stillListing(lagging) }
       let at = alike.compactMap(\.interval?.from).max().map { max($0, operation.began ?? $0) }
       return milestone(at: at, .essential) { [text] in text }
     }
@@ -212,7 +212,7 @@ extension IncidentTimeline {
   }
 
   private func inferredNodes() -> RichText {
-    guard let nodes = incident.operations.first.map(facts.inferredNodes), !nodes.isEmpty
+    guard let nodes = incident.operations.first?.inferredNodes(in: facts), !nodes.isEmpty
     else { return RichText() }
     return words.comma + words(WordingMilestone.inferred(nodes: wording.enumeration(nodes)))
   }

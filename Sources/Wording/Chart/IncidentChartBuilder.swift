@@ -53,7 +53,7 @@ package struct IncidentChartBuilder: SectionBuilder {
 
   /// The instances that can illustrate the incident's summary; for a lag, only the instance that it names.
   private func timelines(inSummaryOf incident: Incident) -> [Facts.Timeline] {
-    if incident.operations.first?.hasLag == true, incident.mainCalls == nil,
+    if incident.operations.first?.isOverdue == true, incident.mainCalls == nil,
       !incident.harm.isWidespread
     {
       return [laggingTimeline(of: incident)].compactMap(\.self)
@@ -107,7 +107,7 @@ package struct IncidentChartBuilder: SectionBuilder {
     if incident.harm.isWidespread, incident.mainCalls == nil {
       return facts.timelines.first(ofAny: incident.hurtInstances)
     }
-    guard let main = incident.operations.first, main.hasLag else { return nil }
+    guard let main = incident.operations.first, main.isOverdue else { return nil }
     return facts.timelines.first(ofAny: [main.subject])
   }
 

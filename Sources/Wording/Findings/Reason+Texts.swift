@@ -10,9 +10,9 @@ extension Facts.Timeline.Doubt: MessageArgument {
     case .notNamed: WordingDoubt.notNamed.message
     case .onlySizes: WordingDoubt.onlySizes.message
     case .heldTwice: WordingDoubt.heldTwice.message
-    case .noLog: OperationEffect.Reason.noLog.message
-    case .silent: OperationEffect.Reason.silent.message
-    case .noPush: OperationEffect.Reason.noPush.message
+    case .noLog: Delivery.Reason.noLog.message
+    case .silent: Delivery.Reason.silent.message
+    case .noPush: Delivery.Reason.noPush.message
     case .noList: WordingConsumer.noList.message
     case .consumerStopped: WordingConsumer.stopped.message
     }

@@ -16,8 +16,8 @@ package struct OperationProgressLine: SectionBuilder {
       results.append(.toned(failure, .trouble))
     }
     if !progress.hasFailed || progress.states.contains(.applied) {
-      let nodes = zip(operation.effects, progress.states).map { effect, state -> RichText in
-        "\(words(effect.node)) \(mark(state, lateMs: lateMs(of: effect, after: operation)))"
+      let nodes = zip(operation.deliveries, progress.states).map { delivery, state -> RichText in
+        "\(words(delivery.node)) \(mark(state, lateMs: lateMs(of: delivery, after: operation)))"
       }
       results.append(nodes.joined(separator: " "))
     }
@@ -26,10 +26,10 @@ package struct OperationProgressLine: SectionBuilder {
   }
 
   /// How long the node listed the instance wrongly, or else lagged; nil if it did not lag.
-  private func lateMs(of effect: Facts.NodeEffect, after operation: Facts.Operation) -> Int64? {
-    guard let lag = effect.lag else { return nil }
-    let listing = wording.wrongListings(after: operation).first { $0.node == effect.node }
-    return listing?.milliseconds ?? lag.milliseconds
+  private func lateMs(of delivery: Facts.Delivery, after operation: Facts.Operation) -> Int64? {
+    guard delivery.isOverdue else { return nil }
+    let listing = wording.wrongListings(after: operation).first { $0.node == delivery.node }
+    return listing?.milliseconds ?? delivery.milliseconds
   }
 
   private func mark(_ state: OperationProgress.NodeState, lateMs: Int64?) -> RichText {

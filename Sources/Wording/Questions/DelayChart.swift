@@ -40,9 +40,11 @@ struct DelayChart {
 
   private func line(_ node: SyncDelays.NodeSummary) -> RichText {
     var cells = [RichText](repeating: .toned("·", .faint), count: columnCount)
-    // The shortest come first, so the longest of each column remains.
-    for delay in node.arrived { cells[column(of: delay)] = bar(delay.milliseconds) }
-    for delay in delays.never where delay.node == node.node {
+    // The longest of each column remains.
+    for delay in node.arrived.sorted(on: \.milliseconds, by: <) {
+      cells[column(of: delay)] = bar(delay.milliseconds)
+    }
+    for delay in node.never {
       cells[column(of: delay)] = .toned("×", .trouble)
     }
     let name = wording.words(node.node)

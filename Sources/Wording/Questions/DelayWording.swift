@@ -9,7 +9,7 @@ package struct DelayWording: SectionBuilder {
   /// A sentence such as "The offline of `10.0.4.1:8080` (`orders`) at 17:20:14 reached node2 after 70 s: …".
   package func line(_ delay: SyncDelays.Delay) -> RichText {
     let sentence = delay.hasArrived ? WordingDelay.lateLine : WordingDelay.neverLine
-    let time = delay.hasArrived ? figure(delay) : figure(delay.milliseconds)
+    let time = delay.hasArrived ? figure(delay.bounds) : figure(delay.milliseconds)
     let what = sentence(
       clock.second(delay.at), delay.change, wording.instanceName(delay.subject), delay.node, time)
     return wording.asSentence([words(what), why(delay)].joined(separator: words.colon))
@@ -21,7 +21,7 @@ package struct DelayWording: SectionBuilder {
   }
 
   private func row(_ delay: SyncDelays.Delay) -> [RichText] {
-    var time = figure(delay)
+    var time = figure(delay.bounds)
     var reasons = [why(delay)]
     if !delay.hasArrived {
       time = .toned(words(WordingDelay.never), .trouble)
@@ -42,15 +42,17 @@ package struct DelayWording: SectionBuilder {
 
   /// The number of the incident that the delay belongs to.
   package func incident(of delay: SyncDelays.Delay) -> Int? {
-    [delay.cause, delay.source].lazy.compactMap(\.self).compactMap { wording.numbers[id: $0] }.first
+    [delay.delivery.cause, delay.source].lazy.compactMap(\.self).compactMap {
+      wording.numbers[id: $0]
+    }.first
   }
 
   /// The node problem or, without one, what went wrong inside Nacos; nil if the logs show neither.
   package func cause(of delay: SyncDelays.Delay) -> RichText? {
-    if let problem = facts.nodeProblems.first(where: { $0.id == delay.cause }) {
+    if let problem = facts.nodeProblems.first(where: { $0.id == delay.delivery.cause }) {
       return words.clauses(of: problem.title).first
     }
-    switch delay.mechanism {
+    switch delay.delivery.mechanism {
     // These only repeat that the change was late.
     case nil, .unknown, .offlineNotReceived, .removalNotReceived, .registrationNotReceived:
       return nil
@@ -68,10 +70,25 @@ package struct DelayWording: SectionBuilder {
   }
 
   /// The delay, marked if it is only a bound.
-  func figure(_ delay: SyncDelays.Delay) -> RichText {
-    // Requests are logged to the second, so a quick change has no lower bound worth naming.
-    if delay.milliseconds == 0, let most = delay.atMostMs, most > 0 { return "≤ \(figure(most))" }
-    return delay.isBound ? "≥ \(figure(delay.milliseconds))" : figure(delay.milliseconds)
+  func figure(_ bounds: SyncDelays.Bounds) -> RichText { figures([bounds])[0] }
+
+  /// Figures of delays that do not decrease, such as a median and a maximum, so that none looks shorter than the last.
+  func figures(_ all: [SyncDelays.Bounds?]) -> [RichText] {
+    var shownMs: Int64 = 0
+    return all.map { bounds in
+      guard let bounds else { return "–" }
+      // Requests are logged to the second, so a quick change has no lower bound worth naming.
+      if bounds.least == 0 || bounds.least < shownMs, let most = bounds.most, most > 0 {
+        shownMs = most
+        return "≤ \(figure(most))"
+      }
+      return bounds.areApart ? "≥ \(figure(bounds.least))" : figure(bounds.least)
+    }
+  }
+
+  /// The median, the 99th percentile and the longest of a node's delays.
+  func figures(of node: SyncDelays.NodeSummary) -> [RichText] {
+    figures([node.percentile(50), node.percentile(99), node.slowest])
   }
 
   /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.

@@ -15,7 +15,7 @@ struct QuestionFlags: SectionBuilder {
       let time = DelayWording(wording).figure(worst.milliseconds)
       return words(WordingFlag.onlyNever(count: count, node: worst.node, time: time))
     }
-    let time = DelayWording(wording).figure(worst)
+    let time = DelayWording(wording).figure(worst.bounds)
     if never == 0 { return words(WordingFlag.late(count: count, node: worst.node, time: time)) }
     return words(WordingFlag.never(count: count, never: never, node: worst.node, time: time))
   }

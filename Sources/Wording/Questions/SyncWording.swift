@@ -59,10 +59,9 @@ package struct SyncWording {
 
   package var nodeTable: Table {
     let rows = delays.nodes.map { node -> [RichText] in
-      let figures = [50, 99, 100].map { percent -> RichText in
-        node.percentile(percent).map { delayWording.figure($0) } ?? "–"
-      }
-      return [words(node.node), "\(node.changeCount)"] + figures + ["\(node.neverCount)"]
+      [words(node.node), "\(node.changeCount)"] + delayWording.figures(of: node) + [
+        "\(node.never.count)"
+      ]
     }
     return wording.questionTable([.node, .changes, .median, .percentile, .slowest, .never], rows)
   }
@@ -80,8 +79,12 @@ package struct SyncWording {
     if let chart = DelayChart(delays, wording) { document.parts.append(.chart(chart.lines)) }
     let rows = worst(limit: wording.questionRowLimit)
     document.append(delayWording.table(rows), of: delays.never.count + delays.late.count, words)
-    let figures = rows + delays.nodes.flatMap { [50, 99, 100].compactMap($0.percentile) }
-    if figures.contains(where: { $0.hasArrived && $0.isBound && $0.milliseconds > 0 }) {
+    let figures =
+      rows.filter(\.hasArrived).map(\.bounds)
+      + delays.nodes.flatMap {
+        [$0.percentile(50), $0.percentile(99), $0.slowest].compactMap(\.self)
+      }
+    if figures.contains(where: { $0.areApart && $0.least > 0 }) {
       document.parts.append(.paragraph(words(WordingDelay.bounds)))
     }
     return document

@@ -46,15 +46,15 @@ struct OperationWording: SectionBuilder {
   }
 
   /// The effect's delay, such as "within 0.6 s" or "after 1.0 … 1.6 s", or its time if the delay is unknown.
-  func duration(_ effect: Facts.NodeEffect) -> RichText {
-    guard let delay = effect.delayMs else {
-      return effect.interval.map { wording.interval($0) } ?? RichText()
+  func duration(_ delivery: Facts.Delivery) -> RichText {
+    guard let least = delivery.leastMs, let most = delivery.mostMs else {
+      return delivery.interval.map { wording.interval($0) } ?? RichText()
     }
-    let high = RoundedDuration.signedSeconds(max(0, delay.high)).dropFirst()
-    guard delay.low > 0 else {
+    let high = RoundedDuration.signedSeconds(Int(max(0, most))).dropFirst()
+    guard least > 0 else {
       return words(WordingNote.within(seconds: RichText(own: String(high))))
     }
-    let low = RoundedDuration.signedSeconds(delay.low).dropFirst()
+    let low = RoundedDuration.signedSeconds(Int(least)).dropFirst()
     let seconds = low == high ? String(low) : "\(low) … \(high)"
     return words(WordingNote.after(seconds: RichText(own: seconds)))
   }
@@ -110,20 +110,22 @@ struct OperationWording: SectionBuilder {
 
   /// A clause that says whether the operation succeeded, and on which nodes.
   func result(of operation: Facts.Operation) -> RichText {
-    let done = operation.effects.filter { $0.state == .applied }
+    let done = operation.deliveries.filter { $0.state == .applied }
     if operation.isRejected, let status = operation.status {
       if done.isEmpty { return words(WordingAnswer.failed(status: status)) }
       let nodes = wording.list(done.map(\.node))
       return words(WordingAnswer.failedAndDone(nodes: nodes, status: status))
     }
-    if operation.hasLag { return resultByNode(of: operation) }
+    if operation.isOverdue { return resultByNode(of: operation) }
     guard !done.isEmpty else { return RichText() }
-    let isEverywhere = operation.effects.allSatisfy { [.applied, .unchanged].contains($0.state) }
+    let isEverywhere = operation.deliveries.allSatisfy {
+      [.applied, .unchanged].contains($0.state)
+    }
     // The logs of some nodes do not show what the others did.
-    guard isEverywhere, operation.effects.count > 1, facts.hasAllMembers else {
+    guard isEverywhere, operation.deliveries.count > 1, facts.hasAllMembers else {
       return resultByNode(of: operation)
     }
-    let delays = done.compactMap(\.delayMs?.high)
+    let delays = done.compactMap(\.mostMs)
     guard delays.count == done.count, let longest = delays.max(), longest < CivilCalendar.minute
     else { return words(WordingAnswer.followed) }
     return words(WordingAnswer.followedWithin(seconds: max(1, (longest + 999) / 1_000)))
@@ -131,10 +133,10 @@ struct OperationWording: SectionBuilder {
 
   /// Clauses naming the nodes that applied the operation, kept listing the instance, or logged nothing.
   private func resultByNode(of operation: Facts.Operation) -> RichText {
-    let others = operation.effects.filter { $0.lag?.isCertain != true }
+    let others = operation.deliveries.filter { !$0.isCertainlyOverdue }
     let servers = Set(facts.nodes.filter { !$0.logs.isEmpty }.map(\.id))
     let unknown = others.filter { $0.state == .notEvaluable && servers.contains($0.node) }
-    let inferred = facts.inferredNodes(of: operation)
+    let inferred = operation.inferredNodes(in: facts)
     var clauses = [
       clause(others.filter { $0.state == .applied }, WordingAnswer.someFollowed),
       clause(unknown.filter { inferred.contains($0.node) }, WordingAnswer.likelyFollowed),
@@ -148,11 +150,11 @@ struct OperationWording: SectionBuilder {
   /// A clause for each group of nodes that certainly lagged in the same way, with the node problem that explains it.
   private func lagClauses(of operation: Facts.Operation) -> [RichText] {
     let listings = wording.wrongListings(after: operation)
-    func listing(_ effect: Facts.NodeEffect) -> ListedTime? {
-      listings.first { $0.node == effect.node }
+    func listing(_ delivery: Facts.Delivery) -> ListedTime? {
+      listings.first { $0.node == delivery.node }
     }
-    let lagging = operation.effects.filter { $0.lag?.isCertain == true }
-    return lagging.grouped { [listing($0)?.isOver.description, $0.lag?.cause] }.map { alike in
+    let lagging = operation.deliveries.filter(\.isCertainlyOverdue)
+    return lagging.grouped { [listing($0)?.isOver.description, $0.cause] }.map { alike in
       let own = alike.compactMap(listing)
       let listed = clause(alike) { nodes in
         if let first = own.first {
@@ -161,21 +163,21 @@ struct OperationWording: SectionBuilder {
             ? .keptListing(nodes: nodes, time: time) : .stillListing(nodes: nodes, time: time)
         }
         // A node that stood still, or that had hidden the instance before, gave it to nobody.
-        guard alike[0].state == .applied, let delay = alike.compactMap(\.lag?.milliseconds).max()
-        else { return .notApplied(nodes: nodes) }
-        return .appliedLate(nodes: nodes, time: RoundedDuration(delay, wholeSeconds: true))
+        guard alike[0].end == .arrived else { return .notApplied(nodes: nodes) }
+        return .appliedLate(
+          nodes: nodes, time: RoundedDuration(alike.longestMs, wholeSeconds: true))
       }
-      let cause = wording.allFacts.nodeProblems.first { $0.id == alike[0].lag?.cause }
+      let cause = wording.allFacts.nodeProblems.first { $0.id == alike[0].cause }
       guard let cause else { return listed }
       return wording.because(listed, words.clause(cause.title), cause.verdictOfSentence())
     }
   }
 
   /// The clause about the nodes of these effects; empty if there are none.
-  private func clause(_ effects: [Facts.NodeEffect], _ says: (RichText) -> WordingAnswer)
+  private func clause(_ deliveries: [Facts.Delivery], _ says: (RichText) -> WordingAnswer)
     -> RichText
   {
-    effects.isEmpty ? "" : words(says(wording.firstFew(effects) { words($0.node) }))
+    deliveries.isEmpty ? "" : words(says(wording.firstFew(deliveries) { words($0.node) }))
   }
 }
 

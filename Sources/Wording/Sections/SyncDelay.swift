@@ -1,4 +1,5 @@
 package import Primitives
+import Questions
 
 /// Sync delay in figures: from a request to each node's list, and on each link between nodes.
 package struct SyncDelay: SectionBuilder {
@@ -36,13 +37,12 @@ package struct SyncDelay: SectionBuilder {
   }
 
   private var nodeTable: [DocumentBlock] {
-    var delays = facts.visibilityDelays
-    if delays.count > Self.maxRows {
-      delays = delays.sorted(on: { $0.samples.last?.milliseconds ?? 0 }, by: >)
-    }
+    var delays = wording.syncDelays.allNodes
+    if delays.count > Self.maxRows { delays = delays.sorted(on: { $0.slowest?.least ?? 0 }, by: >) }
     let rows = delays.prefix(Self.maxRows).map { delay -> [RichText] in
-      let figures = [50, 99, 100].map { delay.percentile($0).map(figure) ?? "–" }
-      return [words(delay.node), "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
+      [words(delay.node), "\(delay.changeCount)"] + DelayWording(wording).figures(of: delay) + [
+        "\(delay.unknownCount)"
+      ]
     }
     guard !rows.isEmpty else { return [] }
     let head = head(.node, .changes) + [words(WordingSync.unknown)]
@@ -74,18 +74,8 @@ package struct SyncDelay: SectionBuilder {
     [words(name), words(count), words(WordingSync.median), "p99", words(WordingSync.worst)]
   }
 
-  private func figure(_ sample: VisibilityDelay.Sample) -> RichText {
-    let time = figure(sample.milliseconds)
-    return sample.isLowerBound ? words(WordingSync.atLeast(time: time)) : time
-  }
-
-  /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
   private func figure(_ milliseconds: Int64) -> RichText {
-    let tenths = (milliseconds + 50) / 100
-    if milliseconds < 100 { return words(RoundedDuration(milliseconds)) }
-    let seconds: RichText = "\(tenths / 10).\(tenths % 10)"
-    if tenths < 100 { return words(WordingSync.seconds(number: seconds)) }
-    return words(RoundedDuration(milliseconds, wholeSeconds: true))
+    DelayWording(wording).figure(milliseconds)
   }
 
   // MARK: live screen
@@ -103,10 +93,14 @@ package struct SyncDelay: SectionBuilder {
 
   package var currentByNode: [InputText: Current] {
     var nodes: [InputText: Current] = [:]
-    for delay in facts.visibilityDelays {
-      guard let sample = delay.pending ?? delay.latest else { continue }
-      nodes[delay.node] = Current(
-        visibility: .toned(figure(sample), sample.isSlow ? .trouble : nil), isSlow: sample.isSlow)
+    for node in wording.syncDelays.nodes {
+      guard let delay = node.pending ?? node.latest else { continue }
+      let isSlow = !delay.hasArrived || delay.milliseconds > wording.syncDelays.thresholdMs
+      let time =
+        delay.hasArrived
+        ? DelayWording(wording).figure(delay.bounds)
+        : words(WordingSync.atLeast(time: figure(delay.milliseconds)))
+      nodes[node.node] = Current(visibility: .toned(time, isSlow ? .trouble : nil), isSlow: isSlow)
     }
     for links in facts.sync.grouped(by: \.to) {
       var node = nodes[links[0].to, default: .unknown]

@@ -99,7 +99,7 @@ struct FollowUpSteps: IncidentPart {
   private var habits: [Message] {
     let harm = incident.harm
     var habits: [WordingAction] = []
-    if harm.isEmpty, incident.operations.contains(where: \.hasLag) {
+    if harm.isEmpty, incident.operations.contains(where: \.isOverdue) {
       habits.append(.confirmOffline)
     }
     if !incident.faults(.heartbeatAfterOffline, .deleteHadNoEffect).isEmpty {

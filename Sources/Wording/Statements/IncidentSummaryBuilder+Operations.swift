@@ -2,56 +2,40 @@ import Primitives
 
 // Summaries of an offline or removal that was late, failed or was undone.
 extension IncidentSummaryBuilder {
-  /// The nodes that missed an operation.
-  private struct Lag {
-    let operation: Facts.Operation
-    /// The effects on the nodes that certainly lagged or, if none did, on those that may have.
-    let effects: [Facts.NodeEffect]
-    let listings: [ListedTime]
-
-    var isCertain: Bool { effects.contains { $0.lag?.isCertain == true } }
-    var milliseconds: Int64 { effects.compactMap(\.lag?.milliseconds).max() ?? 0 }
-    var longestListing: ListedTime? { listings.max { $0.milliseconds < $1.milliseconds } }
-    var openListings: [ListedTime] { listings.filter { !$0.isOver } }
-    var isApplied: Bool { effects.allSatisfy { $0.state == .applied } }
-    var isStillLagging: Bool { effects.contains { $0.lag?.isOver == false } }
-    var isOver: Bool { listings.isEmpty ? !isStillLagging : openListings.isEmpty }
-  }
-
   private var operationWording: OperationWording { OperationWording(wording) }
 
-  private func lag(of operation: Facts.Operation) -> Lag? {
-    let certain = operation.effects.filter { $0.lag?.isCertain == true }
-    let effects = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
-    guard !effects.isEmpty else { return nil }
-    let listings = wording.wrongListings(after: operation).filter { listing in
-      effects.contains { $0.node == listing.node } || listing.rows[0].mechanism == .oldConnection
+  /// The wrong listings of the nodes that missed an operation.
+  private func listings(missing operation: Facts.Operation) -> [ListedTime] {
+    let nodes = operation.overdue.map(\.node)
+    return wording.wrongListings(after: operation).filter {
+      nodes.contains($0.node) || $0.rows[0].mechanism == .oldConnection
     }
-    let lag = Lag(operation: operation, effects: effects, listings: listings)
-    guard listings.isEmpty, lag.isCertain else { return lag }
-    // A node that applied the change late without listing the instance, as after a pause, is the least of the harm.
-    return lag.isApplied && incident.hurtInstances.isEmpty ? lag : nil
   }
 
   /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
   func laggedOperation() -> Draft? {
     guard let operation = incident.operations.first,
-      let request = operationWording.request(of: operation), let lag = lag(of: operation)
+      let request = operationWording.request(of: operation), operation.isOverdue
     else { return nil }
+    let (late, listings) = (operation.overdue, listings(missing: operation))
+    // A node that applied the change late without listing the instance, as after a pause, is the least of the harm.
+    if listings.isEmpty, late[0].isCertain, !late.haveArrived || !incident.hurtInstances.isEmpty {
+      return nil
+    }
     // A cause that is acknowledged in `--known` belongs to no incident.
     let problems =
       incident.nodeProblems.isEmpty ? wording.allFacts.nodeProblems : incident.nodeProblems
-    let cause = problems.first { problem in lag.effects.contains { $0.lag?.cause == problem.id } }
+    let cause = problems.first { problem in late.contains { $0.cause == problem.id } }
     // A node problem that does not explain the lag is the larger event.
     guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
 
-    let course = course(of: lag)
+    let course = course(of: operation, listings)
     let evidence = [operation.evidence.first, cause?.evidence.first].compactMap(\.self)
     var draft = Draft(
-      title: say(course.title), evidence: evidence + lag.effects.flatMap(\.evidence),
+      title: say(course.title), evidence: evidence + late.flatMap(\.evidence),
       covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
     draft.described = [cause?.id].compactMap(\.self)
-    draft.add(.cause, explain(lag.effects, by: cause))
+    draft.add(.cause, explain(late, by: cause))
     let asked = dated(request, at: operation.began)
     let inTwo = wording.asSentence(asked) + words.gap + say(.butThen(what: course.miss))
     draft.add(.harm, wording.firstShort([say(.but(other: course.miss, what: asked)), inTwo]))
@@ -76,9 +60,9 @@ extension IncidentSummaryBuilder {
   /// The title of a lag, the clause on the nodes that missed the operation, and a sentence on the end.
   private typealias Course = (title: WordingSummary, miss: WordingSummary, end: RichText?)
 
-  private func course(of lag: Lag) -> Course {
-    let operation = lag.operation
-    let nodes = NameList(lag.listings.isEmpty ? lag.effects.map(\.node) : lag.listings.map(\.node))
+  private func course(of operation: Facts.Operation, _ listings: [ListedTime]) -> Course {
+    let late = operation.overdue
+    let nodes = NameList(listings.isEmpty ? late.map(\.node) : listings.map(\.node))
     var what = name(operation.subject)
     if operation.subject.ip == nil { what = say(.instanceOf(what: what)) }
     let done: WordingSummary =
@@ -87,20 +71,24 @@ extension IncidentSummaryBuilder {
       case .deregister: .deregistered
       default: .wasRemoved
       }
-    guard lag.isCertain else {
+    guard late[0].isCertain else {
       return (.mayShow(done: done, nodes: nodes, what: what), .mayHaveMissed(nodes: nodes), nil)
     }
     let issue = incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }
-    guard lag.isOver, issue == nil else {
+    let isOver =
+      listings.isEmpty ? !late.contains(where: \.isOngoing) : listings.allSatisfy(\.isOver)
+    guard isOver, issue == nil else {
       let holders =
         issue?.nodes ?? wording.wrongListings(after: operation).filter { !$0.isOver }.map(\.node)
       let title = WordingSummary.stillShows(
         done: done, nodes: holders.isEmpty ? nodes : NameList(holders), what: what)
-      return (title, .missed(nodes: nodes), state(of: lag))
+      return (title, .missed(nodes: nodes), state(of: late, listings))
     }
-    guard let longest = lag.longestListing else {
-      let miss = WordingSummary.gotItLate(nodes: nodes, time: duration(lag.milliseconds))
-      return (.learnedLate(done: done, nodes: nodes, what: what), miss, end(of: lag))
+    guard let longest = listings.longest else {
+      let miss = WordingSummary.gotItLate(nodes: nodes, time: duration(late.longestMs))
+      return (
+        .learnedLate(done: done, nodes: nodes, what: what), miss, end(of: operation, listings)
+      )
     }
     let title = WordingSummary.keptShowing(done: done, nodes: nodes, what: what)
     let length = duration(longest.milliseconds)
@@ -110,42 +98,44 @@ extension IncidentSummaryBuilder {
     }
     let time =
       longest.rows.count > 1
-      ? say(.onAndOff(time: length)) : wording.lasting(lag.listings.map(\.milliseconds))
-    return (title, .missedFor(nodes: nodes, time: time), end(of: lag))
+      ? say(.onAndOff(time: length)) : wording.lasting(listings.map(\.milliseconds))
+    return (title, .missedFor(nodes: nodes, time: time), end(of: operation, listings))
   }
 
   /// Where the instance of a lag that is not over is listed when the logs end.
-  private func state(of lag: Lag) -> RichText? {
-    let open = lag.openListings
-    if lag.isStillLagging {
+  private func state(of late: [Facts.Delivery], _ listings: [ListedTime]) -> RichText? {
+    let open = listings.filter { !$0.isOver }
+    if late.contains(where: \.isOngoing) {
       guard !open.isEmpty else { return nil }
       return say(.stillListed(nodes: NameList(open.map(\.node)), time: wording.duration(of: open)))
     }
     let holders = open.filter { $0.rows.count == 1 }.map(\.node)
-    let neverLeft = lag.effects.filter { $0.state != .applied }.map(\.node).filter(holders.contains)
+    let neverLeft = late.filter { $0.end != .arrived }.map(\.node).filter(holders.contains)
     guard neverLeft.isEmpty else { return say(.stillOnline(nodes: NameList(neverLeft))) }
     return say(.listedAgain)
   }
 
   /// When and how a lag ended.
-  private func end(of lag: Lag) -> RichText {
-    let end = lag.listings.end ?? lag.operation.began.map { $0 + lag.milliseconds }
+  private func end(of operation: Facts.Operation, _ listings: [ListedTime]) -> RichText {
+    let late = operation.overdue
+    let end = listings.end ?? operation.began.map { $0 + late.longestMs }
     // Its end is not that of the incident.
     if let end, let last = incident.harm.interval.to, last - end > Facts.Timeline.usualDelayMs,
       incident.wrongListings.allSatisfy(\.isOver), let time = time(last)
     {
       return words(WordingHarm.lastEnded(time: time))
     }
-    if !wording.rows(of: lag.operation.subject).allSatisfy(\.isOver) {
+    if !wording.rows(of: operation.subject).allSatisfy(\.isOver) {
       return say(.listedAgain)
     }
     let until = time(end) ?? "–"
-    let node = lag.longestListing?.node
+    let node = listings.longest?.node
     let history = facts.instanceHistories(of: incident).first?.nodes.first { $0.node == node }
     let text: WordingSummary =
       switch history?.periods.first(where: { $0.from == end })?.state {
-      case .gone where lag.operation.isOffline: .listedUntilGone(end: until)
-      case _ where lag.isApplied: .caughtUp(end: until, nodes: NameList(lag.effects.map(\.node)))
+      case .gone where operation.isOffline: .listedUntilGone(end: until)
+      case _ where late.haveArrived && !late.contains { $0.mechanism == .oldConnection }:
+        .caughtUp(end: until, nodes: NameList(late.map(\.node)))
       default: .listedUntil(end: until)
       }
     return withDelayAfterFault(say(text), end: end)
@@ -185,16 +175,16 @@ extension IncidentSummaryBuilder {
   }
 
   private func appliedInTime(_ operation: Facts.Operation) -> RichText? {
-    let others = operation.effects.filter { $0.lag == nil }
+    let others = operation.deliveries.filter { !$0.isOverdue }
     let applied = others.filter { $0.state == .applied }
     guard !applied.isEmpty else { return nil }
-    let delays = applied.compactMap(\.delayMs?.high)
+    let delays = applied.compactMap(\.mostMs)
     let nodes = NameList(applied.map(\.node))
     var text = say(.applied(nodes: nodes))
     if delays.count == applied.count, let longest = delays.max() {
       text = say(.appliedWithin(nodes: nodes, seconds: max(1, (longest + 999) / 1_000)))
     }
-    let inferred = facts.inferredNodes(of: operation)
+    let inferred = operation.inferredNodes(in: facts)
     if !inferred.isEmpty { text += say(.alsoInferred(nodes: NameList(inferred))) }
     let unknown = others.filter { $0.state == .notEvaluable && !inferred.contains($0.node) }
     guard !unknown.isEmpty else { return text }
@@ -203,7 +193,7 @@ extension IncidentSummaryBuilder {
   }
 
   /// The opening sentence for a lag of these nodes.
-  private func explain(_ lagging: [Facts.NodeEffect], by problem: Facts.NodeProblem?) -> RichText? {
+  private func explain(_ lagging: [Facts.Delivery], by problem: Facts.NodeProblem?) -> RichText? {
     if let problem { return cause(clause(on: problem), problem.certainty(asCauseOf: lagging)) }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.borrowed.first { finding in
@@ -315,6 +305,12 @@ extension IncidentSummaryBuilder {
   }
 }
 
+extension [Facts.Delivery] {
+  fileprivate var haveArrived: Bool { allSatisfy { $0.end == .arrived } }
+}
+
 extension [ListedTime] {
+  fileprivate var longest: ListedTime? { self.max { $0.milliseconds < $1.milliseconds } }
+
   fileprivate var end: Int64? { compactMap(\.periods.last?.to).max() }
 }

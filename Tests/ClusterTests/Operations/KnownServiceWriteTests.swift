@@ -18,7 +18,7 @@ struct KnownServiceWriteTests {
   }
 
   @Test("The effect is found on every node even if the instance is unknown")
-  func effects() throws {
+  func deliveries() throws {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
     for node in 1...3 { scene.push(node, "orders", 4, of: 5, at: 30.6 + Double(node) / 5) }
@@ -26,9 +26,9 @@ struct KnownServiceWriteTests {
     let one = try #require(clusterState.operations.all.first)
     #expect(one.kind == .write && one.service == scene.serviceID("orders"))
     #expect(one.candidates.count == 5)
-    let effects = clusterState.effects(of: one)
-    #expect(effects.map(\.state) == [.applied, .applied, .applied])
-    for (effect, seconds) in zip(effects, [30.8, 31.0, 31.2]) {
+    let deliveries = clusterState.deliveries(of: one)
+    #expect(deliveries.map(\.state) == [.applied, .applied, .applied])
+    for (effect, seconds) in zip(deliveries, [30.8, 31.0, 31.2]) {
       #expect(effect.from ?? Scenario.at(99) <= Scenario.at(seconds))
       #expect(effect.to ?? Scenario.at(0) >= Scenario.at(seconds))
     }
@@ -69,7 +69,8 @@ struct KnownServiceWriteTests {
     let clusterState = scene.play(to: 120)
     let one = try #require(clusterState.operations.all.first)
     #expect(one.kind == .write && one.service == scene.serviceID("orders"))
-    #expect(clusterState.effects(of: one).map(\.state) == Array(repeating: .notEvaluable, count: 3))
+    #expect(
+      clusterState.deliveries(of: one).map(\.state) == Array(repeating: .notEvaluable, count: 3))
   }
 
   @Test("A list that two writes could have changed is attributed to neither")
@@ -79,7 +80,9 @@ struct KnownServiceWriteTests {
     scene.click(2, "orders", at: 30.3)
     scene.pushAll("orders", 4, of: 5, at: 31)
     let clusterState = scene.play(to: 120)
-    let states = clusterState.operations.all.flatMap { clusterState.effects(of: $0).map(\.state) }
+    let states = clusterState.operations.all.flatMap {
+      clusterState.deliveries(of: $0).map(\.state)
+    }
     #expect(states == Array(repeating: .notEvaluable, count: 6))
   }
 
@@ -91,7 +94,9 @@ struct KnownServiceWriteTests {
     scene.click(1, "orders", at: 31.7)
     scene.pushAll("orders", 3, of: 5, at: 32.4)
     let clusterState = scene.play(to: 120)
-    let states = clusterState.operations.all.flatMap { clusterState.effects(of: $0).map(\.state) }
+    let states = clusterState.operations.all.flatMap {
+      clusterState.deliveries(of: $0).map(\.state)
+    }
     #expect(states == Array(repeating: .applied, count: 6))
   }
 
@@ -102,7 +107,7 @@ struct KnownServiceWriteTests {
     scene.pushAll("orders", 5, of: 5, at: 31)
     let clusterState = scene.play(to: 120)
     let one = try #require(clusterState.operations.all.first)
-    #expect(clusterState.effects(of: one).map(\.state) == [.unchanged, .unchanged, .unchanged])
+    #expect(clusterState.deliveries(of: one).map(\.state) == [.unchanged, .unchanged, .unchanged])
   }
 
   @Test("Two simultaneous permission checks leave the service unknown")

@@ -35,7 +35,7 @@ struct UnidentifiedWriteTests {
     #expect(one.instance == scene.instance("orders", Self.own))
     #expect(one.evidence.count == 4)
     #expect(clusterState.operations.hidden.isEmpty)
-    #expect(clusterState.effects(of: one).map(\.state) == [.applied, .applied, .applied])
+    #expect(clusterState.deliveries(of: one).map(\.state) == [.applied, .applied, .applied])
   }
 
   @Test("A list that grows identifies an online")

@@ -30,9 +30,9 @@ struct PartialListTests {
     scene.put(1, "orders", Self.a, enabled: true, at: 120.3)
     let clusterState = scene.play(to: 130)
     #expect(clusterState.replays(scene.service("orders"))[0].unexplained.isEmpty)
-    let effects = clusterState.operations.all.map { clusterState.effects(of: $0)[0] }
-    #expect(effects.map(\.state) == [.applied, .applied])
-    #expect(effects.allSatisfy { ($0.delayHigh ?? 0) < 3_000 })
+    let deliveries = clusterState.operations.all.map { clusterState.deliveries(of: $0)[0] }
+    #expect(deliveries.map(\.state) == [.applied, .applied])
+    #expect(deliveries.allSatisfy { ($0.delayHigh ?? 0) < 3_000 })
   }
 
   @Test("Pushes of one change to all subscribers form one list that cites the first line")

@@ -90,7 +90,7 @@ struct InstanceUpdateTests {
     let verdicts = scene.judged(to: 900)
     #expect(verdicts.findings.map(\.rule) == [.operationMissedTarget])
     #expect(verdicts.findings.map(\.grade) == ["warning proved persistent"])
-    #expect(verdicts.operationResults[0].effects.map(\.reason) == [.otherKind, .otherKind])
+    #expect(verdicts.operationResults[0].deliveries.map(\.reason) == [.otherKind, .otherKind])
     let open = UnresolvedIssues.of(
       UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
       verdicts.clusterState)

@@ -91,7 +91,7 @@ struct LagTests {
     scene.push(1, "stock", 0, of: 0, at: 33.6)
     scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
     let result = try #require(scene.judged(to: 90).operationResults.first)
-    #expect(result.findings.isEmpty && result.effects[0].delayLow ?? .max < 2_000)
+    #expect(result.findings.isEmpty && result.deliveries[0].delayLow ?? .max < 2_000)
   }
 
   @Test("The task ends when the node has a leader again", arguments: [60.0, 800])

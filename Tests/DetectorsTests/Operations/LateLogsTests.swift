@@ -75,8 +75,9 @@ struct LateLogsTests {
     /// The seconds for which each node lagged behind the first operation; -1 while it still does.
     func lags(at end: Double) -> [Int?] {
       let result = scene.judged(to: end).operationResults.first
-      return result?.effects.map { effect in
-        effect.lag.map { $0.until.map { Int(Scenario.seconds($0).rounded()) - 40 } ?? -1 }
+      return result?.deliveries.map { effect in
+        guard effect.lackedMs > Tolerance().lag else { return nil }
+        return effect.isOngoing ? -1 : effect.from.map { Int(Scenario.seconds($0).rounded()) - 40 }
       } ?? []
     }
   }
@@ -148,7 +149,7 @@ struct LateLogsTests {
     let offline = try #require(cluster.scene.judged(to: 90).operationResults.first)
     #expect(offline.operation.kind == .offline)
     #expect(offline.operation.client == cluster.scene.client(Cluster.client()))
-    #expect(offline.effects.allSatisfy { $0.state == .applied })
+    #expect(offline.deliveries.allSatisfy { $0.state == .applied })
   }
 
   @Test(
@@ -199,7 +200,7 @@ struct LateLogsTests {
   }
 
   @Test(
-    "A click that is taken back keeps its effects after its lines are old",
+    "A click that is taken back keeps its deliveries after its lines are old",
     arguments: [100.0, 200, 900])
   func takenBack(end: Double) {
     var cluster = Cluster()
@@ -208,7 +209,8 @@ struct LateLogsTests {
       cluster.push(shown, of: 4, on: [1, 2, 3], at: second + 0.8)
     }
     let results = cluster.scene.judged(to: end)
-    #expect(results.operationResults.first?.effects.map(\.state) == [.applied, .applied, .applied])
+    #expect(
+      results.operationResults.first?.deliveries.map(\.state) == [.applied, .applied, .applied])
     #expect(
       results.findings.allSatisfy { $0.severity < .warning } && cluster.tasks(at: end).isEmpty)
   }

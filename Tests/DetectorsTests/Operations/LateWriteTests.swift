@@ -22,7 +22,7 @@ struct LateWriteTests {
     scene.pushAll("orders", 0, of: 1, at: 95)
     let verdicts = scene.judged(to: 150)
     #expect(verdicts.operationResults.count == 1)
-    #expect(verdicts.operationResults[0].effects.map(\.state) == [.applied, .applied, .applied])
+    #expect(verdicts.operationResults[0].deliveries.map(\.state) == [.applied, .applied, .applied])
     let finding = try #require(verdicts.findings(.operationFailed).first)
     #expect(finding.grade == "warning proved 5xx-done")
     #expect((58_000...61_000).contains(finding.measured[.delayMs] ?? 0))
@@ -55,7 +55,7 @@ struct LateWriteTests {
     scene.push(3, "payments", 0, of: 0, at: 50)
     let verdicts = scene.judged(to: 100)
     #expect(
-      verdicts.operationResults[0].effects.map(\.state) == [.applied, .applied, .notEvaluable])
+      verdicts.operationResults[0].deliveries.map(\.state) == [.applied, .applied, .notEvaluable])
     #expect(verdicts.verdict(.sync) == "possible noListInTime")
   }
 
@@ -66,7 +66,7 @@ struct LateWriteTests {
     for node in 1...2 { scene.push(node, "orders", 0, of: 1, at: 31) }
     scene.remove(3, "orders", Self.client, at: 47)
     scene.push(3, "orders", 0, of: 0, at: 47.6)
-    let effect = scene.judged(to: 100).operationResults[0].effects[2]
+    let effect = scene.judged(to: 100).operationResults[0].deliveries[2]
     #expect(effect.state == .notApplied && effect.reason == .left)
   }
 }

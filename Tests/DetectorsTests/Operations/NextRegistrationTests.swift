@@ -50,7 +50,7 @@ struct NextRegistrationTests {
     if leavesLater { scene.withdraw("orders", Self.connection, owner: 2, at: 48) }
     let claims = Claims(scene, to: 100)
     #expect(claims.isEmpty)
-    #expect(claims.results.operationResults.first?.effects.first?.reason == .overtaken)
+    #expect(claims.results.operationResults.first?.deliveries.first?.reason == .overtaken)
     let state = claims.results.clusterState
     let present = PresentStates(InstanceRecords(ClusterHistory(state, problems: [])))
     let listings = present.services.flatMap(present.instances).flatMap(\.nodes)

@@ -38,7 +38,7 @@ struct ReconnectTests {
   func routine(end: Double) {
     let results = reconnected(dropping: [60, 60, 60]).judged(to: end)
     #expect(
-      results.operationResults.flatMap(\.effects).map(\.state) == [.applied, .applied, .applied])
+      results.operationResults.flatMap(\.deliveries).map(\.state) == [.applied, .applied, .applied])
     #expect(results.operationResults.flatMap(\.findings).isEmpty)
   }
 
@@ -57,7 +57,8 @@ struct ReconnectTests {
   @Test("Only a node that holds the old connection lags, and only until it drops that")
   func oneNode() throws {
     let results = reconnected(dropping: [60, 60, 130]).judged(to: 900)
-    #expect(results.findings(.syncMissing).map(\.to) == [NodeID(3)])
+    #expect(results.findings(.syncDelay).map(\.to) == [NodeID(3)])
+    #expect(results.findings(.syncMissing).isEmpty)
     let split = try #require(results.findings(.splitView).first)
     #expect(split.healed == true && (130...131).contains(Scenario.seconds(split.ended)))
   }

@@ -82,7 +82,7 @@ struct ShortPathTests {
   private static func description(_ result: OperationResult) -> String {
     let findings = result.findings.map { "\($0.rule) \($0.grade) \($0.affected) \($0.evidence)" }
     return
-      "\(result.operation.id) \(result.operation.identified) \(result.effects) \(result.differential) \(findings)"
+      "\(result.operation.id) \(result.operation.identified) \(result.deliveries) \(result.differential) \(findings)"
   }
 
   @Test("On generated clusters, with and without faults")
@@ -97,7 +97,7 @@ struct ShortPathTests {
         full.advance(to: $0, $1)
       })
       for operation in short.pending(cluster).map(\.operation) {
-        if cluster.routineEffects(of: operation) == nil {
+        if cluster.routineDeliveries(of: operation) == nil {
           otherCount += 1
         } else {
           routineKinds[operation.kind, default: 0] += 1

@@ -120,7 +120,7 @@ struct LostConnectionTests {
     #expect(report.nodeProblems.filter { !$0.isOver }.map(\.kind) == [.portClosed])
     #expect(report.findings.filter { $0.rule == "sync-missing" }.map(\.healed) == [false])
     // The offline came 62 s after the first record.
-    let lag = try #require(report.operations.flatMap(\.effects).compactMap(\.lag).first)
-    #expect(!lag.isOver && lag.milliseconds <= 33_000)
+    let lag = try #require(report.operations.flatMap(\.deliveries).first { $0.isOverdue })
+    #expect(lag.isOngoing && lag.milliseconds <= 33_000)
   }
 }

@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import Primitives
+import Questions
 import Testing
 
 @testable import Outputs
@@ -24,13 +25,13 @@ struct FigureTests {
         let began = operation.began,
         let text = OperationWording(sections).sentence(operation)?.plainText
       else { continue }
-      for effect in operation.effects {
+      for effect in operation.deliveries {
         let bars = try #require(row.strips.first { $0.name.plainText == effect.node.unredacted })
           .bars
         func style(at time: Int64) -> TimelineChart.BarStyle? {
           bars.last { $0.from <= time }?.shade
         }
-        if effect.lag?.isCertain == true {
+        if effect.isCertainlyOverdue {
           let drawn = bars.filter { $0.shade == .wrong }.reduce(0) { $0 + $1.to - $1.from }
           let expected =
             drawn > 0
@@ -66,10 +67,11 @@ struct FigureTests {
 
   @Test("the delay per node includes an offline that never arrived")
   func visibilityDelays() {
-    let delays = Fixture("clicked-node-behind").report.visibilityDelays
+    let delays = SyncDelays(Diagnosis(Fixture("clicked-node-behind").report)).allNodes
     #expect(delays.map(\.node) == ["node1", "node2", "node3"])
-    #expect(delays.map(\.notApplied) == [0, 0, 1] && delays.map(\.unknown) == [0, 1, 0])
-    #expect(delays.map { $0.percentile(99)?.milliseconds ?? 0 > 45_000 } == [false, false, true])
+    #expect(delays.map(\.never.count) == [0, 0, 1])
+    #expect(delays.map(\.unknownCount) == [0, 1, 0])
+    #expect(delays.map { $0.slowest?.least ?? 0 > 45_000 } == [false, false, true])
   }
 
   @Test("a slowed link is named, but not the links of a cut or of a healthy cluster")

@@ -47,7 +47,7 @@ struct IncidentPartsTests {
       }
       guard let operation = incident.operations.first, incident.host == nil else { continue }
       #expect(hasRow(at: operation.began))
-      let applied = operation.effects.filter { $0.state == .applied }
+      let applied = operation.deliveries.filter { $0.state == .applied }
       #expect(hasRow(at: applied.compactMap(\.interval?.to).min(), orEarlierBy: 3))
       let healed = sections.wrongListings(after: operation).compactMap(\.periods.last?.to).max()
       #expect(hasRow(at: healed, orEarlierBy: 3))

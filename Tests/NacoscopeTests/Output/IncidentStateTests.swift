@@ -60,14 +60,15 @@ struct IncidentStateTests {
   func knownCause(isOver: Bool) {
     var report = Fixture("offline-one-node-behind").report
     for operation in report.operations.indices {
-      for effect in report.operations[operation].effects.indices {
-        report.operations[operation].effects[effect].lag?.isOver = isOver
+      for effect in report.operations[operation].deliveries.indices {
+        let isOverdue = report.operations[operation].deliveries[effect].isOverdue
+        report.operations[operation].deliveries[effect].isOngoing = isOverdue && !isOver
       }
     }
     for row in report.wrongListings.indices { report.wrongListings[row].isOver = isOver }
     report.match([.init(rule: "cut-off", because: "maintenance")])
     let sections = Wording(Diagnosis(report), RenderOptions())
-    let summaries = sections.incidents.filter { $0.operations.contains(where: \.hasLag) }
+    let summaries = sections.incidents.filter { $0.operations.contains(where: \.isOverdue) }
       .map { IncidentSummary($0, sections).text.plainText }
     #expect(summaries.isEmpty == isOver)
     #expect(summaries.allSatisfy { $0.contains("node3 was cut off") }, "\(summaries)")

@@ -14,9 +14,8 @@ struct ReportFieldTests {
     Cause.evidence ErrorDecision.patterns ErrorDecision.rule Evidence.id Evidence.sha256 Evidence.written
     Facts.filters Facts.omittedCounts FailedCalls.client FailedCalls.failure Finding.evidence Finding.id Finding.reason
     Finding.references Finding.rule Finding.variant Heartbeats.evidence LogCoverage.log
-    NodeClock.zoneNames NodeEffect.basis
-    NodeEffect.evidence NodeProblem.evidence NodeProblem.findings NodeProblem.id Operation.evidence Operation.id
-    PropagationLag.cause SyncStatistics.kind ToolInfo.name ToolInfo.patterns ToolInfo.pcre2 ToolInfo.version
+    NodeClock.zoneNames Delivery.cause Delivery.evidence Delivery.finding NodeProblem.evidence NodeProblem.findings NodeProblem.id Operation.evidence Operation.id
+    SyncStatistics.kind ToolInfo.name ToolInfo.patterns ToolInfo.pcre2 ToolInfo.version
     UnevaluatedRule.rule UnresolvedIssue.cause UnresolvedIssue.evidence UnresolvedIssue.operation
     VisibilityPeriod.evidence WrongListing.cause WrongListing.evidence WrongListing.finding WrongListing.operations
     Zone.offset

@@ -87,7 +87,7 @@ extension TruthComparison {
 
   mutating func checkEffects() {
     for change in requests where change.succeeded {
-      for stated in operation(for: change)?.effects ?? [] where stated.state != .notEvaluable {
+      for stated in operation(for: change)?.deliveries ?? [] where stated.state != .notEvaluable {
         let mismatch = "\(change) is said to be \(stated.state.rawValue) on \(stated.node)"
         switch truth.effect(of: change, on: stated.node.unredacted) {
         case .applied(let from, let to, mayHaveExpired: false):
@@ -106,11 +106,11 @@ extension TruthComparison {
       let late = truth.lateNodes(of: change)
       // No node lags if the request had no effect anywhere.
       guard late != truth.nodes else { continue }
-      for stated in operation(for: change)?.effects ?? []
+      for stated in operation(for: change)?.deliveries ?? []
       where truth.effect(of: change, on: stated.node.unredacted) != nil {
         let isLate = late.contains(stated.node.unredacted)
         judge(
-          (stated.lag != nil) == isLate,
+          stated.isOverdue == isLate,
           "\(change) on \(stated.node): the lag is \(isLate ? "missing" : "invented")")
       }
     }

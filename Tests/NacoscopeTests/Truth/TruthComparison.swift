@@ -6,7 +6,7 @@ import Outputs
 /// Compares a report with the truth in one respect.
 struct TruthComparison {
   enum Check: CaseIterable {
-    case requestsListed, noRequestInvented, effects
+    case requestsListed, noRequestInvented, deliveries
     case lags, lateChangesFound, undoneChangesFound, noReturnInvented, failuresFound
     case noFalseWarning, faultsFound, noFaultInvented, openIssuesReal, openIssuesFound, clocks
   }
@@ -24,7 +24,7 @@ struct TruthComparison {
     switch check {
     case .requestsListed: checkRequestsListed()
     case .noRequestInvented: checkNoRequestInvented()
-    case .effects: checkEffects()
+    case .deliveries: checkEffects()
     case .lags: checkLags()
     case .lateChangesFound: checkLateChangesFound()
     case .undoneChangesFound: checkUndoneChangesFound()

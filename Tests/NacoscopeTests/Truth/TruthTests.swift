@@ -64,7 +64,7 @@ struct TruthTests {
     switch check {
     case .requestsListed: 60
     case .noRequestInvented: 81
-    case .effects: 147
+    case .deliveries: 147
     case .lags: 100
     case .lateChangesFound: 40
     case .undoneChangesFound: 8
@@ -87,9 +87,9 @@ struct TruthTests {
     var report = original
     switch check {
     case .requestsListed, .noRequestInvented: edit(&report.operations) { $0.subject.port = 1 }
-    case .effects:
-      edit(&report.operations) { edit(&$0.effects) { $0.interval?.from? += 3_000 } }
-    case .lags: edit(&report.operations) { edit(&$0.effects) { $0.lag = nil } }
+    case .deliveries:
+      edit(&report.operations) { edit(&$0.deliveries) { $0.interval?.from? += 3_000 } }
+    case .lags: edit(&report.operations) { edit(&$0.deliveries) { $0.isOverdue = false } }
     case .lateChangesFound: report.findings.removeAll { $0.rule == "sync-delay" }
     case .undoneChangesFound: report.findings.removeAll { $0.rule == "undone-by-peer" }
     case .failuresFound: report.findings.removeAll { $0.rule == "operation-failed" }

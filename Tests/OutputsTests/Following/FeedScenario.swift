@@ -58,16 +58,15 @@ struct FeedScenario {
   }
 
   static func offline(_ number: Int, at start: Int64, isLagging: Bool = false) -> Facts.Operation {
-    var effects = ["a", "b", "c"].map { Facts.NodeEffect(node: $0, state: .applied) }
+    var deliveries = ["a", "b", "c"].map { Facts.Delivery(node: $0, end: .arrived) }
     if isLagging {
-      effects[1].state = .notApplied
-      effects[1].lag = Facts.PropagationLag(milliseconds: 8_000, isOver: false, isCertain: true)
+      deliveries[1] = .missing(on: "b", forMs: 8_000)
     }
     return Facts.Operation(
       id: "op-\(number)", kind: .offline,
       subject: Facts.Subject(service: "pay", ip: "10.3.0.\(number)"),
       requestedAt: Facts.NodeInterval(node: "a", interval: Facts.Interval(from: time(start))),
-      status: 200, effects: effects)
+      status: 200, deliveries: deliveries)
   }
 
   /// Adds a cut of node b with one consequence.

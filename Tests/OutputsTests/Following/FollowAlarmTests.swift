@@ -142,7 +142,7 @@ struct FollowAlarmTests {
     run.report.operations = (1...20).map { FeedScenario.offline($0, at: 10) }
     run.report.operations += (21...32).map {
       var operation = FeedScenario.offline($0, at: 12)
-      (operation.status, operation.effects) = (500, [])
+      (operation.status, operation.deliveries) = (500, [])
       return operation
     }
     let lines = run.step(20)

@@ -331,9 +331,9 @@ struct FollowFeedTests {
     #expect(run.step(18) == ["10:00:10 offline 10.3.0.1 (pay): a ✓ b waiting c ✓"])
     run.report.operations[0].id = "op-renamed"
     #expect(run.step(20).isEmpty)
-    run.report.operations[0].effects[1] = Facts.NodeEffect(
-      node: "b", state: .applied, interval: Facts.Interval(from: FeedScenario.time(41)),
-      lag: Facts.PropagationLag(milliseconds: 31_000, isOver: true, isCertain: true))
+    run.report.operations[0].deliveries[1] = Facts.Delivery(
+      node: "b", end: .arrived, interval: Facts.Interval(from: FeedScenario.time(41)),
+      leastMs: 31_000, isOverdue: true)
     #expect(
       run.step(45) == [
         "10:00:41 offline 10.3.0.1 (pay): a ✓ b ✓ after 31 s c ✓ (requested at 10:00:10)"

@@ -54,7 +54,7 @@ struct MarkdownReportTests {
     "tables say what each node showed, and why one differed",
     arguments: [
       "- node1: took effect after 0.5 … 0.6 s [n]",
-      "- node3: **not applied**: that node pushed no list that could show the change, usually because it had no subscriber [n]",
+      "- node3: **not applied**: the log of that node continues, but does not show the change [n]",
       "- proved: an older copy from another node undid it (`undone-by-peer`), the node got the old copy from another node just before it listed the instance again [n] +2",
       "- ruled out: a later heartbeat brought it back (`heartbeat-after-offline`), the logs show no heartbeat of the instance after the operation",
       "| node1 → node3 | 212 | 1.0 s | 1.9 s | 2.0 s | 6 | 0 |",

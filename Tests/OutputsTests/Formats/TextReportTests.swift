@@ -25,7 +25,7 @@ struct TextReportTests {
     "the report contains the expected lines",
     arguments: [
       "- critical · 06:09:39.767 – 06:10:06.767, healed · Nodes: node2 · Certainty: proved · Rule: undone-by-peer · back after = 9.45 s, count = 2 · [n] [n] [n] +2",
-      "- node3: not applied: that node pushed no list that could show the change, usually because it had no subscriber [n]",
+      "- node3: not applied: the log of that node continues, but does not show the change [n]",
       "    nacoscope 'node1=/var/log/it'\\''s here/node1' node2 node3",
       "[n] node2 node2/logs/naming-server.log:95",
     ])

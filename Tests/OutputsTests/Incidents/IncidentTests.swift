@@ -45,14 +45,18 @@ struct IncidentTests {
     ).observed()
   }
 
-  private static func offline(_ lag: Facts.PropagationLag) -> Facts.Operation {
+  private static func offline(lateMs: Int64, isCertain: Bool, cause: String? = nil)
+    -> Facts.Operation
+  {
     Facts.Operation(
       id: "o-1", kind: .offline, subject: instance("cart"),
       requestedAt: .init(node: "node3", interval: during(10, 10)), status: 200,
-      effects: [
-        .init(node: "node1", state: .applied, delayMs: (0, 1_200)),
-        .init(node: "node2", state: .applied, lag: lag),
-        .init(node: "node3", state: .applied, delayMs: (0, 900)),
+      deliveries: [
+        .init(node: "node1", end: .arrived, leastMs: 0, mostMs: 1_200),
+        .init(
+          node: "node2", end: .arrived, leastMs: lateMs, isCertain: isCertain, isOverdue: true,
+          cause: cause),
+        .init(node: "node3", end: .arrived, leastMs: 0, mostMs: 900),
       ])
   }
 
@@ -80,7 +84,7 @@ struct IncidentTests {
       Self.problem(.paused, of: "node2", at: 0), Self.problem(.slow, of: "node1", at: 900),
     ]
     report.operations = [
-      Self.offline(.init(milliseconds: 31_000, isOver: true, isCertain: true, cause: "d-0"))
+      Self.offline(lateMs: 31_000, isCertain: true, cause: "d-0")
     ]
     #expect(sections.incidents.map(\.operations.count) == [1, 0])
     let (title, text) = try mainSummary()
@@ -109,7 +113,7 @@ struct IncidentTests {
 
   @Test("an uncertain lag without a cause is reported as such")
   mutating func uncertainLag() throws {
-    report.operations = [Self.offline(.init(milliseconds: 9_000, isOver: true, isCertain: false))]
+    report.operations = [Self.offline(lateMs: 9_000, isCertain: false)]
     let (title, text) = try mainSummary()
     #expect(title.hasPrefix("node2 may have kept"))
     #expect(text.hasPrefix("The logs do not show the cause. "))

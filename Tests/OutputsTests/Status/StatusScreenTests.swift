@@ -37,11 +37,11 @@ struct StatusScreenTests {
       for name in status.nodes {
         let isLate = lags && number == instances && name == status.nodes.last
         row.nodes[name] = .init(state: isLate ? .online : .offline)
-        let lag = Facts.PropagationLag(milliseconds: Self.end - at, isOver: false, isCertain: true)
-        operation.effects.append(
+
+        operation.deliveries.append(
           isLate
-            ? .init(node: name, state: .notApplied, lag: lag)
-            : .init(node: name, state: .applied, delayMs: (700, 700)))
+            ? .missing(on: name, forMs: Self.end - at)
+            : .init(node: name, end: .arrived, leastMs: 700, mostMs: 700))
       }
       status.instances.append(row)
       report.operations.insert(operation, at: 0)

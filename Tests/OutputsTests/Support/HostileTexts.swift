@@ -68,7 +68,7 @@ enum HostileTexts {
       one.requestedAt?.node = text
       one.executedAt?.node = text
       one.by? = (text, text)
-      one.effects.update { $0.node = text }
+      one.deliveries.update { $0.node = text }
       one.differential.update { $0.reason = reason }
     }
     report.findings.update { one in
@@ -135,9 +135,7 @@ enum HostileTexts {
       report.nodes[i].logs[0].log = hostile
     }
     for i in report.operations.indices {
-      for j in report.operations[i].effects.indices {
-        report.operations[i].effects[j].basis = hostile
-      }
+
       var candidate = Facts.OperationCandidate()
       candidate.subject = report.operations[i].subject
       report.operations[i].candidates = [candidate]

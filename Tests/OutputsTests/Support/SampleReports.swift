@@ -191,7 +191,7 @@ enum SampleReports {
     operation.by = (address: "10.77.0.101", agent: "Nacos-Java-Client:v1.4.2")
     operation.via = .client
     operation.status = 200
-    operation.effects = [
+    operation.deliveries = [
       effect("node1", .applied, 540, 600, ["e2"]),
       effect("node2", .applied, 1_014, 1_620, ["e4"]),
       effect("node3", .notApplied, nil, nil, ["e3"]),
@@ -217,23 +217,22 @@ enum SampleReports {
     operation.requestedAt = operation.executedAt
     operation.via = .console
     operation.status = 200
-    operation.effects = (1...3).map { effect("node\($0)", .applied, 600, 900, []) }
+    operation.deliveries = (1...3).map { effect("node\($0)", .applied, 600, 900, []) }
     return operation
   }
 
   static func effect(
-    _ node: InputText, _ state: OperationEffect.State, _ low: Int?, _ high: Int?,
+    _ node: InputText, _ state: Delivery.State, _ low: Int?, _ high: Int?,
     _ evidence: [String]
-  ) -> Facts.NodeEffect {
-    var effect = Facts.NodeEffect()
+  ) -> Facts.Delivery {
+    var effect = Facts.Delivery()
     effect.node = node
-    effect.state = state
+    effect.end = state == .applied ? .arrived : .unknown
     if let low, let high {
       effect.interval = Facts.Interval(from: start + Int64(low), to: start + Int64(high))
-      effect.delayMs = (low: low, high: high)
-      effect.basis = "client-line"
+      (effect.leastMs, effect.mostMs, effect.basis) = (Int64(low), Int64(high), .clientLine)
     } else {
-      effect.reason = .noPush
+      effect.reason = state == .notApplied ? .silent : .noPush
     }
     effect.evidence = evidence
     return effect
@@ -361,5 +360,14 @@ extension Facts {
   mutating func setSampleNodes(count: Int) {
     nodes = (1...count).map { SampleReports.node($0) }
     gaps = [Gap(.log, nodes: nodes.map(\.id), log: .access)]
+  }
+}
+
+extension Facts.Delivery {
+  /// An offline or removal that a node still lacks.
+  static func missing(on node: InputText, forMs milliseconds: Int64) -> Self {
+    Self(
+      node: node, end: .missing, reason: .silent, leastMs: milliseconds, isOngoing: true,
+      isOverdue: true)
   }
 }

@@ -147,10 +147,10 @@ struct ManyNodesTests {
       operation.kind = number % 2 == 0 ? .offline : .delete
       operation.subject = SampleReports.subject()
       operation.subject.port = number
-      operation.effects = names.map { node in
-        var effect = Facts.NodeEffect()
+      operation.deliveries = names.map { node in
+        var effect = Facts.Delivery()
         effect.node = node
-        effect.state = node == "node7" ? .notApplied : .applied
+        (effect.end, effect.reason) = node == "node7" ? (.missing, .silent) : (.arrived, nil)
         return effect
       }
       return operation

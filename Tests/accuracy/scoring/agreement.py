@@ -7,14 +7,14 @@ from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from . import answer_text, chapters, harm_lines, tool
+from . import answer_text, chapters, harm_lines, sync_rows, tool
 from .listings import DURATION, ROUNDING_MS, Row, is_one_of, of_kind, offset_of, rows_of, times_ms
 from .messages import SteppedFollower
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
 from .truth.capture import Capture
 
-OUTPUTS = ("answer", "report", "chapters", "question", "status", "follow")
+OUTPUTS = ("answer", "report", "chapters", "question", "sync", "status", "follow")
 STATUSES = (0, 1, 2)
 # `status` knows no later line, so it needs the time in which a fault shows.
 STATUS_AFTER_MS = 20_000
@@ -41,7 +41,7 @@ def score(context: Context, options: Options) -> Result:
     tally = over_captures(context, options, _score_capture)
     result = tally.result(OUTPUTS, ("contradictions",))
     # Claims are found by their wording, so a new wording must not make them vanish.
-    for output in ("answer", "report", "chapters", "question"):
+    for output in ("answer", "report", "chapters", "question", "sync"):
         result.figures[f"{output}-statements"] = tally.checked[output]
     return result
 
@@ -55,6 +55,7 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
         report = json.loads((work / "all.json").read_bytes())
         rows = rows_of(report)
         chapters.check(tally, (work / "all.md").read_text(), report)
+        sync_rows.check(tally, tool.report(context, "sync", *sources, statuses=STATUSES), report)
         answer = tool.run(context, *sources, "--all", "--lang", "en", statuses=STATUSES)
         _check_text(tally, "answer", _plain(answer.stdout), rows)
         _check_summary(tally, answer.stdout.decode(), report)

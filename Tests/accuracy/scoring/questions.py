@@ -12,7 +12,7 @@ from .suite import Context, Options, Result
 from .tally import Tally, over_captures
 from .tool import Json
 from .truth.capture import REMOVALS
-from .truth.cluster import Operation, Truth
+from .truth.cluster import PROVIDER_STOPS, Operation, Truth
 from .truth.listings import host
 
 PERCENTAGES = (
@@ -35,6 +35,10 @@ REGISTRATION = re.compile(rb'"POST \S*/ns/instance\?\S* HTTP/\S*" 200 ')
 NEXT_REQUESTS = REMOVALS | {"online", "register", "client-reregister"}
 
 
+# The actions that replace a change, although the truth has no operation for them.
+NEXT_CHANGES = (*PROVIDER_STOPS, "app-stop", "client-reregister")
+
+
 class ClientRequests(NamedTuple):
     """The true times of the requests in the access logs by ip:port, without forwarded copies."""
 
@@ -43,7 +47,10 @@ class ClientRequests(NamedTuple):
 
 
 def score(context: Context, options: Options) -> Result:
-    """With the option `healthy`, `never-rows` counts the changes that are said to be lost."""
+    """Options: `captures`, `healthy`, and `only-sync`, the captures whose heartbeats are not judged.
+
+    With `healthy`, `never-rows` counts the changes that are said to be lost.
+    """
     total = over_captures(context, options, _score_capture)
     return total.result(PERCENTAGES, counts=("never-rows",))
 
@@ -65,6 +72,8 @@ def _score_capture(context: Context, options: Options, capture: Path) -> Tally:
     _check_order(tally, table["delays"], ask("sync", "--over", "1s")["delays"])
     _check_delays(tally, truth, operations, table["delays"])
     _check_never(tally, truth, operations, table["never"])
+    if capture.relative_to(capture.parents[2]).as_posix().startswith(tuple(options.get("only-sync", ()))):
+        return tally
     removals = [operation for operation in operations if operation.is_removal]
     heartbeats = ask("heartbeats")
     requests = _client_requests(truth)
@@ -165,7 +174,25 @@ def _check_never(tally: Tally, truth: Truth, operations: list[Operation], rows: 
             and not any(first < change.seen < last for change in history)
             for history in histories
         )
-        tally.check("never-right", is_confirmed, f"{_row_name(row)} for {row['delayMs']} ms")
+        is_right = is_confirmed and not _was_shown(truth, operations, row)
+        tally.check("never-right", is_right, f"{_row_name(row)} for {row['delayMs']} ms")
+
+
+def _was_shown(truth: Truth, operations: list[Operation], row: Json) -> bool:
+    """Whether the node showed the row's change before the next one, such as an expiry there."""
+    is_removal = row["change"] in ("offline", "removal")
+    own = [
+        operation
+        for operation in operations
+        if row["subject"]["ip"] and operation.is_removal == is_removal
+        and _is_about(row, _as_made(truth, operation))
+    ]
+    return bool(own) and all(
+        (effect := truth.effects(operation)[row["node"]]).state == "applied"
+        and not effect.may_be_expiry
+        and effect.seen <= truth.superseded_at(operation, stops=NEXT_CHANGES)
+        for operation in own
+    )
 
 
 def _client_requests(truth: Truth) -> ClientRequests:

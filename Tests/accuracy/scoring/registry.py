@@ -1,7 +1,7 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    agreement, all_clear, api, episodes, failed_calls, field, first_screen, generated, guesses,
+    agreement, all_clear, api, deliveries, episodes, failed_calls, field, first_screen, generated, guesses,
     habits, harm, kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state,
     questions, releases, replay, report, same_answer, short_answer, stepped_replay, traps,
     unhealthy, unread, without,
@@ -34,6 +34,7 @@ SCORERS: dict[str, Scorer] = {
     "laws": laws.score,
     "all-clear": all_clear.score,
     "unread": unread.score,
+    "deliveries": deliveries.score,
     "habits": habits.score,
     "releases": releases.score,
     "release-answers": answers.score,

@@ -126,3 +126,12 @@ package final class PushLog {
     }
   }
 }
+
+extension PushLog {
+  /// When a node first pushed a list after `time`; that for a new subscriber is built afresh, too.
+  func firstList(of service: ServiceID, on node: NodeID, after time: Instant) -> Instant? {
+    let joined = subscribers(of: service, on: node).map(\.period.from).filter { $0 > time }
+    return (joined + [rounds(of: service, on: node, around: time).next?.at].compactMap(\.self))
+      .min()
+  }
+}

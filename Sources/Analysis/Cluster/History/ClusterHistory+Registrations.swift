@@ -1,4 +1,4 @@
-package import Primitives
+import Primitives
 
 // The replays know which instances are offline, but keep only minutes of lines. The registration log knows what each
 // node held, for the whole run. An instance's history is both, for the time in which the node served.
@@ -7,21 +7,6 @@ extension ClusterHistory {
   private static let unsettled: [ListingReason?] = [
     .beforeLogs, .heldTwice, .unnamedDeparture, .sharedAddress, .neverRegistered,
   ]
-
-  /// Joins what is left of the time that is no longer replayed with the replay of the `recent` lines.
-  package func joining(_ earlier: ListingTrack, _ recent: ListingTrack, of service: ServiceID)
-    -> ListingTrack
-  {
-    let limit = min(cluster.operations.foldLimit(service, at: cluster.now), cluster.closing)
-    // Only a replay knows of an offline that no request names, so it keeps that from its beginning.
-    let step = recent.step(at: limit)
-    let seam = step.state == .offline || step.state == .hidden ? step.from : limit
-    var track = recent
-    for (index, step) in earlier.steps.enumerated() where step.from < seam {
-      track.change(from: step.from, to: min(seam, earlier.end(of: index))) { $0 = step }
-    }
-    return track
-  }
 
   /// Completes the tracks that the replays gave for an instance; `life` is that of its provider.
   package func complete(
@@ -169,6 +154,7 @@ extension ClusterHistory {
         if holding.state == .absent, isUnsettled || step.isRegistered {
           track.change(from: from, to: to) {
             $0 = ListingStep(from: $0.from, state: .gone, evidence: holding.line.map { [$0] } ?? [])
+            $0.basis = holding.basis(of: $0)
           }
         } else if holding.state == .held {
           // A list counts the connections of one provider once, so its size misleads a replay. And nobody changes a dead instance.
@@ -304,6 +290,7 @@ extension ClusterHistory {
         guard $0.state != state || state == .unknown else { return }
         $0.assume(state, because: reason)
         $0.evidence = holding.line.map { [$0] } ?? []
+        $0.basis = holding.basis(of: $0)
       }
     }
     if let isEnabled = holding.isEnabled { return set(isEnabled ? .online : .offline, from: from) }
@@ -337,10 +324,7 @@ extension ClusterHistory {
         : [
           lives.firstChange(of: service, on: nodes[index].node, after: expiry),
           firstRequest(of: service, after: expiry),
-          cluster.pushLog.rounds(of: service, on: nodes[index].node, around: expiry).next?.at,
-          // The list for a new subscriber is built afresh, too.
-          cluster.pushLog.subscribers(of: service, on: nodes[index].node).map(\.period.from)
-            .filter { $0 > expiry }.min(),
+          cluster.pushLog.firstList(of: service, on: nodes[index].node, after: expiry),
         ].compactMap(\.self).min()
       track.change(from: from, to: min(to, rebuilt ?? to)) {
         if $0.state != .offline {
@@ -399,11 +383,15 @@ extension ListingTrack {
 }
 
 extension ProviderLife.Holding {
+  /// The kind of line that dates a step, if the step begins with this holding.
+  fileprivate func basis(of step: ListingStep) -> VisibilityTransition.EvidenceKind? {
+    step.from == dating?.at && step.state != .unknown ? dating?.basis : nil
+  }
   /// The listing of a node that answers from this content of its old store.
   fileprivate func step(from: Instant) -> ListingStep {
     guard state != .unknown else { return ListingStep(from: from, reason: .nodeProblem) }
     return ListingStep(
       from: from, state: state == .absent ? .gone : isEnabled == false ? .offline : .online,
-      evidence: line.map { [$0] } ?? [])
+      evidence: line.map { [$0] } ?? [], basis: from == line?.at ? .datum : nil)
   }
 }

@@ -2,7 +2,7 @@ package import Primitives
 
 // The history answers "did this node list this instance?". A `ListingTrack` has an instance's steps on one node, each
 // with a state, a certainty and a reason, and begins as unknown. `NodeListing` builds it from the node's own lines,
-// forwards and backwards. `ChangeSpread` adds what requests and other nodes imply. Effects and lags (`EffectQuery`),
+// forwards and backwards. `ChangeSpread` adds what requests and other nodes imply. Deliveries (`DeliveryReader`),
 // failed calls (`OfferChanges`) and the record behind every other output (`InstanceRecords`) only query it.
 // Rules that need only the nodes' own lines read the replays, and a routine operation needs neither
 // (`RoutineDeparture`). `Cluster/Prior` accounts for instances that registered before the logs begin: list sizes give

@@ -19,6 +19,12 @@ package struct ListingStep: Sendable {
   package var reasonSince: Instant?
   package var evidence: [Citation] = []
   var push: Push?
+  /// The kind of the node's own line that dates `from`; nil if none does.
+  var basis: VisibilityTransition.EvidenceKind?
+  /// True if that is a list which may come long after the change, or be due to another one.
+  var mayBeOlder = false
+  /// For a removal, true if the sizes of the lists show that the instance was already offline.
+  var wasHidden = false
 
   /// True if the node holds the instance, whether or not it lists it.
   package var isRegistered: Bool {
@@ -84,7 +90,7 @@ package struct ListingTrack: Sendable {
   }
 
   /// The first step after `moment` in which the instance is not known to be listed; nil if it stays listed.
-  func listingEnd(after moment: Instant) -> ListingStep? {
+  package func listingEnd(after moment: Instant) -> ListingStep? {
     steps[index(at: moment)...].first { $0.state.isListed != true }
   }
 
@@ -112,13 +118,28 @@ package struct ListingTrack: Sendable {
     for index in first..<end { body(&steps[index]) }
   }
 
+  /// Replaces the steps of a period with those that `other` has then.
+  package mutating func replace(during period: Range<Instant>, with other: ListingTrack) {
+    for index in other.index(at: period.lowerBound)...other.index(at: period.upperBound) {
+      let step = other.steps[index]
+      let (from, to) = (
+        max(step.from, period.lowerBound), min(other.end(of: index), period.upperBound)
+      )
+      change(from: from, to: to) { own in
+        let start = own.from
+        own = step
+        if start != step.from { (own.from, own.push, own.basis) = (start, nil, nil) }
+      }
+    }
+  }
+
   /// Replaces everything after `moment` with the steps that `other` has then.
   mutating func replace(after moment: Instant, with other: ListingTrack) {
     steps.removeLast(steps.count - 1 - index(at: moment))
     for var step in other.steps[other.index(at: moment)...] {
       // The step that is under way has lost its first lines in `other`.
       if step.from <= moment, step.state == last.state, step.certainty != .presumed { continue }
-      step.from = max(step.from, moment)
+      if step.from < moment { (step.from, step.basis) = (moment, nil) }
       append(step)
     }
   }
@@ -134,7 +155,7 @@ package struct ListingTrack: Sendable {
     let index = index(at: moment)
     guard steps[index].from < moment else { return index }
     var rest = steps[index]
-    (rest.from, rest.push) = (moment, nil)
+    (rest.from, rest.push, rest.basis) = (moment, nil, nil)
     steps.insert(rest, at: index + 1)
     return index + 1
   }

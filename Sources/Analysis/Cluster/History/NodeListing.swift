@@ -17,6 +17,8 @@ struct NodeListing {
     /// The time until which the node may still hold an earlier connection of a provider that left.
     var mayBeHeldUntil: Instant?
     var isRestart = false
+    var basis: VisibilityTransition.EvidenceKind?
+    var mayBeOlder = false
   }
 
   /// The facts that the lines show besides the track.
@@ -47,11 +49,17 @@ struct NodeListing {
     (self.members, self.history, self.index) = (members, history, index)
     let hasV2Core = cluster.nodes[index + 1].hasV2Core
     let isV1 = cluster.nodes[index + 1].isV1(at: history.moment)
+    let hasConnection =
+      !isV1 && cluster.nodes[index + 1].hasDatum
+      && (lines.base.map(\.member) + lines.transitions.map(\.member)).contains {
+        guard case .client(let client) = $0 else { return false }
+        return history.names.isConnection(client) && !history.names.isStandIn(client)
+      }
     // An upgraded node has both datums and clients, but serves only one of them.
     func isOwn(_ member: ServiceMember) -> Bool {
       guard members.contains(member) else { return false }
       if case .client = member { return !isV1 }
-      return true
+      return !hasConnection
     }
     transitions = lines.transitions
     if transitions.contains(where: { !members.contains($0.member) }) {
@@ -95,7 +103,8 @@ struct NodeListing {
           push: one.basis != .pushGap ? nil : one.isFirstSight ? .firstSight : .change,
           isArrival: one.kind.isArrival, before: before,
           mayBeHeldUntil: one.kind == .gone ? cluster.expiryOfEarlierConnection(of: one) : nil,
-          isRestart: one.byRestart))
+          isRestart: one.byRestart, basis: one.byRestart ? nil : one.basis,
+          mayBeOlder: mayBeOlder(one)))
     }
     for one in lines.revisions where isOwn(one.member) {
       all.append(
@@ -106,6 +115,22 @@ struct NodeListing {
     if all.indices.dropFirst().allSatisfy({ all[$0 - 1].at <= all[$0].at }) { return all }
     // Of a transition and a revision by the same list, the revision has the final state.
     return all.indices.sorted { (all[$0].at, $0) < (all[$1].at, $1) }.map { all[$0] }
+  }
+
+  /// True if a list does not show when the node applied a change, because its sizes are all that was logged.
+  private func mayBeOlder(_ one: VisibilityTransition) -> Bool {
+    guard one.basis == .pushGap, one.kind != .gone else { return false }
+    if one.isFirstSight || history.lackedSubscriber(on: index, at: one.from) { return true }
+    guard one.operation >= 0, let span = cluster.operations.span(of: one.operation),
+      one.from > span.to + Tolerance.usualSync
+    else { return false }
+    // Another request on the service was due when the list came.
+    return cluster.operations.hidden.mayExplain(
+      listsIn: one.from...one.to, of: history.service, except: one.operation)
+      || cluster.operations.switches(of: history.service).contains {
+        $0.id != one.operation && $0.hides == (one.kind == .hidden) && $0.from <= one.to
+          && one.from <= $0.to + Tolerance.usualSync
+      }
   }
 
   /// The most connections from the host that were open at once, not counting one that replaced another.
@@ -160,6 +185,14 @@ struct NodeListing {
       if position + 1 < changes.count, changes[position + 1].at == change.at { continue }
       var step = held.isEmpty ? departure(by: change) : step(held, at: change.at)
       (step.from, step.evidence, step.push) = (change.at, evidence, change.push)
+      if let dating = changes[...position].reversed().prefix(while: { $0.at == change.at })
+        .first(where: { $0.basis != nil })
+      {
+        // The removal of one connection does not date the state of another.
+        let isOfOther = dating.visibility == nil && step.state != .gone
+        (step.basis, step.mayBeOlder) = (dating.basis, dating.mayBeOlder || isOfOther)
+        step.wasHidden = dating.visibility == nil && dating.before == .hidden
+      }
       track.append(step)
       evidence = []
     }

@@ -37,7 +37,11 @@ extension ServiceHistory {
     let end = min(ends.min() ?? .distantFuture, operation.closedAt ?? .distantFuture)
     let own = nodes.map { index in
       var track = ListingTrack(ListingStep(state: .online, certainty: .inferred))
-      if let step = firstStep(showing: operation, on: index, sizes) { track.append(step) }
+      if var step = firstStep(showing: operation, on: index, sizes) {
+        if step.push != nil { step.basis = .pushGap }
+        step.mayBeOlder = step.push != .change || lackedSubscriber(on: index, at: step.from)
+        track.append(step)
+      }
       guard end < .distantFuture else { return track }
       let isPushed = sizes[index].contains {
         !$0.isForSubscriber

@@ -4,7 +4,7 @@ package import Primitives
 ///
 /// Each node's own lines come first (`NodeListing`), then the lists that consumers logged, and then what follows from
 /// requests and from other nodes (`ChangeSpread`). Steps before `OperationStore.foldLimit` show only their result;
-/// `HistoryArchive` stores them in time.
+/// `ListingStore` seals them in time.
 package final class ServiceHistory {
   let cluster: ClusterState
   package let service: ServiceID

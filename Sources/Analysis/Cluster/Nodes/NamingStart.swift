@@ -12,6 +12,8 @@ struct NamingStart {
   /// The last lines of any kind, and of a request for the registry.
   private var (lastSeen, lastLoad) = (Instant.distantPast, Instant.distantPast)
   private var hasLoadFailed = false
+  /// The first line in naming-server.log that the module writes before it holds any instance.
+  private(set) var firstInitialisation: Instant?
 
   /// Whether a `namingStarting` event is the first of its series, in a log that begins at `logBegin`.
   func isFirst(_ event: Event, logBegin: Instant) -> Bool {
@@ -25,6 +27,7 @@ struct NamingStart {
       (lastLine, isReached) = (Citation(event), false)
     }
     lastSeen = event.at
+    if event.log == .namingServer, firstInitialisation == nil { firstInitialisation = event.at }
     if !event.name.isNone { lastLoad = event.at }
   }
 

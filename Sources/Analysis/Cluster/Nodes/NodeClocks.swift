@@ -89,15 +89,4 @@ package final class NodeClocks {
     one == other || bounds(of: one) != nil && bounds(of: other) != nil
   }
 
-  /// Sets an effect's time range from its node's timestamps, and its delay after the operation.
-  func setTime(
-    _ effect: inout OperationEffect, from: Instant, to: Instant,
-    after span: Operation.ProcessingPeriod
-  ) {
-    let slack = uncertainty(effect.node)
-    let from = max(from - slack.before, span.from)
-    let to = max(to + slack.after, from)
-    (effect.from, effect.to) = (from, to)
-    (effect.delayLow, effect.delayHigh) = (from - span.to, to - span.from)
-  }
 }

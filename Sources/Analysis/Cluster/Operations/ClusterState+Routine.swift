@@ -2,19 +2,19 @@ import Primitives
 
 // The short path for the operations of an ordinary deployment, which are nearly all operations of a day.
 extension ClusterState {
-  /// The same as `effects(of:)`, without a replay or a history; nil unless the operation is routine.
+  /// The same as `deliveries(of:)`, without a replay or a history; nil unless the operation is routine.
   ///
   /// That is an offline or a gRPC deregistration that every node showed in time while it was well, and after which the
   /// instance left for good. No rule finds anything in the replays of such an operation.
-  package func routineEffects(of operation: Operation) -> [OperationEffect]? {
+  package func routineDeliveries(of operation: Operation) -> [Delivery]? {
     let isOffline = operation.kind == .offline
     guard isOffline || operation.kind == .deregister && operation.via == .grpc,
       operation.status < 400, operation.miss == nil, !operation.service.isNone,
       let span = operation.span, case let host = operation.target.host(names), !host.isNone
     else { return nil }
     let (switches, end) = (operations.switches(of: operation.service), windowEnd(operation))
-    var effects: [OperationEffect] = []
-    effects.reserveCapacity(nodeCount)
+    var deliveries: [Delivery] = []
+    deliveries.reserveCapacity(nodeCount)
     var client = isOffline ? ClientID.none : operation.client
     var leftAt = Instant.distantPast
     for node in servers {
@@ -24,19 +24,19 @@ extension ClusterState {
           names),
         client.isNone || client == departure.client, names.isConnection(departure.client),
         !names.isStandIn(departure.client),
-        let effect = isOffline
-          ? effect(ofOffline: operation.id, span, end: end, departure, on: node)
-          : effect(ofRemoval: span, end: end, departure, on: node),
-        effect.delayLow ?? 0 <= Tolerance.usualSync
+        let delivery = isOffline
+          ? delivery(ofOffline: operation.id, span, end: end, departure, on: node)
+          : delivery(ofRemoval: span, end: end, departure, on: node),
+        delivery.delayLow ?? 0 <= Tolerance.usualSync
       else { return nil }
       (client, leftAt) = (departure.client, max(leftAt, departure.removal.at))
-      effects.append(effect)
+      deliveries.append(delivery)
     }
-    guard !effects.isEmpty, !isReconnect(client) else { return nil }
+    guard !deliveries.isEmpty, !isReconnect(client) else { return nil }
     let hasExpiredEarly =
       isOffline
       && recent.metadataExpiries.contains { $0.instance == operation.instance && $0.at < leftAt }
-    return hasExpiredEarly ? nil : effects
+    return hasExpiredEarly ? nil : deliveries
   }
 
   /// True if a node of 2.x or later was serving and running, and wrote both logs that show the change.
@@ -48,37 +48,27 @@ extension ClusterState {
       && coverage.shows(.namingPush, on: node, at: span.from, proof: .both).isYes
   }
 
-  private func effect(
+  private func delivery(
     ofOffline id: Int, _ span: Operation.ProcessingPeriod, end: Instant,
     _ departure: RoutineDeparture, on node: NodeID
-  ) -> OperationEffect? {
+  ) -> Delivery? {
     guard let (list, offline, previousAt) = departure.hiding, offline == id, list.at <= end,
       previousAt < span.from - clocks.uncertainty(node).before
     else { return nil }
-    return applied(on: node, by: list, after: span, evidence: [list.event])
+    return Delivery(on: node, listAt: list.at, of: span, [list.event], clocks)
   }
 
-  private func effect(
+  private func delivery(
     ofRemoval span: Operation.ProcessingPeriod, end: Instant, _ departure: RoutineDeparture,
     on node: NodeID
-  ) -> OperationEffect? {
+  ) -> Delivery? {
     let (start, removal) = (span.from - clocks.uncertainty(node).before, departure.removal)
     guard departure.settledAt < start, start <= removal.at,
       removal.at <= min(end, span.to + Tolerance.usualSync)
     else { return nil }
-    if departure.wasHidden { return OperationEffect(node, .unchanged, .already) }
+    if departure.wasHidden { return Delivery(node, .needless, .already) }
     let list = departure.lastList
-    return applied(on: node, by: list, after: span, evidence: [removal.event, list.event])
+    return Delivery(on: node, listAt: list.at, of: span, [removal.event, list.event], clocks)
   }
 
-  private func applied(
-    on node: NodeID, by list: ServiceObservation, after span: Operation.ProcessingPeriod,
-    evidence: [Citation]
-  ) -> OperationEffect {
-    var effect = OperationEffect(node, .applied)
-    clocks.setTime(
-      &effect, from: list.at - Tolerance.listBefore, to: list.at + Tolerance.listAfter, after: span)
-    (effect.basis, effect.evidence) = (.pushGap, evidence)
-    return effect
-  }
 }

@@ -53,29 +53,29 @@ extension HiddenWrite {
     let rivals = operations.hidden.ids(of: operation.service, around: span.from...span.to)
       .filter { $0 != operation.id }.compactMap { operations[$0].requested }
     var found: ListSizeChange?
-    var effects: [OperationEffect] = []
+    var deliveries: [Delivery] = []
     for node in cluster.servers {
       let replay = replays.first { $0.node == node }
       guard let replay, let list = change(rivals, replay) else {
-        effects.append(OperationEffect(node, .notEvaluable, .noPush))
+        deliveries.append(Delivery(node, .unknown, .noPush))
         continue
       }
       // If nodes disagree, one of the lists has another cause.
       if let found, found.change != list.change { return nil }
-      effects.append(effect(of: list, on: node))
+      deliveries.append(delivery(of: list, on: node))
       guard isReliable(node, until: list.at) else { continue }
       if found == nil { found = ListSizeChange(operation.service, list) } else { found?.add(list) }
     }
-    if !effects.contains(where: { $0.reason != .noPush }),
+    if !deliveries.contains(where: { $0.reason != .noPush }),
       let unchanged = unchanged(rivals, replays)
     {
-      effects = unchanged
+      deliveries = unchanged
     }
-    let evaluatedCount = effects.count { $0.state != .notEvaluable }
+    let evaluatedCount = deliveries.count { $0.state != .notEvaluable }
     if evaluatedCount > 0,
       evaluatedCount >= operation.listed.count(where: { $0.state != .notEvaluable })
     {
-      operations[operation.id].listed = effects
+      operations[operation.id].listed = deliveries
     }
     return found
   }
@@ -110,29 +110,24 @@ extension HiddenWrite {
     return isShared ? nil : list
   }
 
-  private func effect(of list: ServiceReplay.UnexplainedListChange, on node: NodeID)
-    -> OperationEffect
+  private func delivery(of list: ServiceReplay.UnexplainedListChange, on node: NodeID)
+    -> Delivery
   {
     guard cluster.clocks.isOrdered(node, span.node) else {
-      return OperationEffect(node, .notEvaluable, .clockUnknown)
+      return Delivery(node, .unknown, .clockUnknown)
     }
-    var effect = OperationEffect(node, .applied)
-    cluster.clocks.setTime(
-      &effect, from: list.at - Tolerance.listBefore, to: list.at + Tolerance.listAfter, after: span)
-    effect.basis = .pushGap
-    effect.evidence = [list.event]
-    return effect
+    return Delivery(on: node, listAt: list.at, of: span, [list.event], cluster.clocks)
   }
 
-  /// The effects of a write after which nodes rebuilt their lists with the same size and no other cause.
+  /// The deliveries of a write after which nodes rebuilt their lists with the same size and no other cause.
   ///
   /// Returns nil unless at least two nodes show this.
   private func unchanged(_ rivals: [Operation.ProcessingPeriod], _ replays: [ServiceReplay])
-    -> [OperationEffect]?
+    -> [Delivery]?
   {
-    var effects = cluster.servers.map { OperationEffect($0, .notEvaluable, .noPush) }
-    for position in effects.indices {
-      let node = effects[position].node
+    var deliveries = cluster.servers.map { Delivery($0, .unknown, .noPush) }
+    for position in deliveries.indices {
+      let node = deliveries[position].node
       guard let replay = replays.first(where: { $0.node == node }) else { continue }
       let own = window(of: span, on: node)
       if replay.unexplained.contains(where: { own.contains($0.at) }) { return nil }
@@ -144,10 +139,10 @@ extension HiddenWrite {
           }
       }
       guard let list else { continue }
-      effects[position] = OperationEffect(node, .unchanged, .already)
-      effects[position].evidence = [list.event]
+      deliveries[position] = Delivery(node, .needless, .already)
+      deliveries[position].evidence = [list.event]
     }
-    return effects.count { $0.state == .unchanged } > 1 ? effects : nil
+    return deliveries.count { $0.state == .unchanged } > 1 ? deliveries : nil
   }
 
   /// True if the provider has another connection on the node, so that losing this one leaves the list as it is.

@@ -76,8 +76,8 @@ package struct Operation: Sendable {
   var hidesOne = false
   /// The services whose lists a `write` with an unknown service may have changed; nil until checked.
   var suspects: [ServiceID]?
-  /// Per-node effects inferred from the service's lists alone, for a request whose body was not logged.
-  package internal(set) var listed: [OperationEffect] = []
+  /// The deliveries inferred from the service's lists alone, for a request whose body was not logged.
+  package internal(set) var listed: [Delivery] = []
   /// The time at which the next operation on the same instance superseded this one; nil until then.
   package var closedAt: Instant?
   /// The kind of the operation that superseded this one.

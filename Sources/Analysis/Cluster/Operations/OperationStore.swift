@@ -331,7 +331,7 @@ package final class OperationStore {
     updateWindows(id)
   }
 
-  /// Marks each operation on the same instance as superseded by the next, which ends the tracking of its effects.
+  /// Marks each operation on the same instance as superseded by the next, which ends the tracking of its returns.
   ///
   /// This also works for an operation that was identified late.
   private func updateWindows(_ id: Int) {

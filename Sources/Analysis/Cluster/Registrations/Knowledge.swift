@@ -143,6 +143,9 @@ package struct Knowledge {
     let hasLines = coverage.shows(
       .namingServer, on: node, from: downtime.upperBound, to: downtime.upperBound, proof: .start)
     guard hasLines.isComplete, Self.reaches(downtime, log.last) else { return false }
+    if state.namingStart.firstInitialisation == log.first, downtime.contains(log.first) {
+      return true
+    }
     // A process that had loaded the registry by then began earlier, and so may have logged more.
     let ups = state.started.lazy.map(\.at)
     let previousUp = ups.last { $0 < downtime.lowerBound } ?? .distantPast
@@ -188,9 +191,12 @@ package struct Knowledge {
 
   /// True if every node has logged all that it got since a start, so that an instance without a line does not exist.
   func showsEverything(at time: Instant) -> Bool {
-    breaks.allSatisfy { own in
-      own.last { $0.kind != .sleep && $0.period.lowerBound <= time }?.kind == .start
-    }
+    breaks.indices.allSatisfy { showsEverything(on: $0, at: time) }
+  }
+
+  /// True if a server has logged all that it got since the start before `time`.
+  package func showsEverything(on index: Int, at time: Instant) -> Bool {
+    breaks[index].last { $0.kind != .sleep && $0.period.lowerBound <= time }?.kind == .start
   }
 
   /// True if a server's log has every line from one time through another.
@@ -199,7 +205,7 @@ package struct Knowledge {
   }
 
   /// The problem that kept a server from its work at a time, so that its lists lag behind its lines.
-  func starvation(on index: Int, at time: Instant) -> NodeProblem? {
+  package func starvation(on index: Int, at time: Instant) -> NodeProblem? {
     starvations[index].last { $0.lasts(at: time) }
   }
 
@@ -250,11 +256,12 @@ package struct Knowledge {
       if steps.last.isRefuted(by: line) {
         steps.set(.init(state: .unknown), from: latest)
       }
-      guard let next = steps.last.applying(line, isDatum: isDatum) else {
+      guard var next = steps.last.applying(line, isDatum: isDatum) else {
         continue
       }
       let isAtOnce = isDatum || line.kind.isOfHealth
       latest = max(latest, isAtOnce ? line.at : min(line.at + NacosTiming.pushDelay, moment))
+      next.dating = line.kind.isOfHealth ? nil : (latest, isDatum ? .datum : .clientLine)
       steps.set(next, from: latest)
       // A starved node rebuilds its lists long after its lines.
       if next.state == .absent, let slow = starvation(on: index, at: line.at) {

@@ -68,6 +68,8 @@ package struct ProviderLife {
     /// True if the node is in 1.x mode, and this is the content of its old store.
     package var isInOldStore = false
     package var line: Citation?
+    /// The time from which the list shows what the node itself logged, and the kind of that line.
+    var dating: (at: Instant, basis: VisibilityTransition.EvidenceKind)?
     /// If the state is unknown because earlier knowledge has ended: what ended it.
     var doubt: ListingReason?
   }

@@ -70,7 +70,8 @@ extension ProviderLives {
         isPersistent: isPersistent)
       return knowledge.holdings(of: subject, from: own, on: index)
     }
-    knowledge.requireSignsOfLife(&life, heartbeats: log.heartbeats.beatingPeriods(of: instance))
+    knowledge.requireSignsOfLife(
+      &life, heartbeats: log.heartbeats.beatingPeriods(of: instance) + timesInOldStores(life))
     return life
   }
 

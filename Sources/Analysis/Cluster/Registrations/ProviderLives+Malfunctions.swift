@@ -181,12 +181,22 @@ extension ProviderLives {
         Int(period.node.rawValue) - 1, problem.isOver ? problem.ended : .distantFuture
       )
       let stored = holdings(of: life, in: period)
-      // A node keeps the list that it built from its old store until the service changes again.
-      if problem.isOver, stored[end].state != life.holdings[index][end].state {
-        let next = min(
-          life.holdings[index].all.first { $0.from > end }?.from ?? .distantFuture,
-          firstChange(of: life.key.service, on: period.node, after: end) ?? .distantFuture)
-        life.holdings[index].set(.init(state: .unknown, isInOldStore: true), from: end, to: next)
+      // A node keeps the list that it built from its old store until it rebuilds that.
+      if problem.isOver,
+        stored[end].state != life.holdings[index][end].state || stored[end].state == .held
+      {
+        let next = life.holdings[index].all.first { $0.from > end }?.from ?? .distantFuture
+        // It logs the end of the mode with its next check, so a list from just before may be new already.
+        let first = firstRebuild(
+          of: life.key.service, on: period.node, after: end - NacosTiming.upgradeCheck)
+        let isKept = first.map { $0 > end } == true
+        let rebuilt =
+          isKept ? first : firstRebuild(of: life.key.service, on: period.node, after: end)
+        var kept = isKept ? stored[end] : ProviderLife.Holding(state: .unknown)
+        kept.isInOldStore = true
+        if isKept || stored[end].state != life.holdings[index][end].state {
+          life.holdings[index].set(kept, from: end, to: min(next, rebuilt ?? next))
+        }
       }
       for (range, var holding) in stored.periods {
         holding.isInOldStore = true
@@ -195,6 +205,30 @@ extension ProviderLives {
       }
     }
     return life
+  }
+
+  /// The first line, push or request after `time` for which a node rebuilt its list of a service.
+  private func firstRebuild(of service: ServiceID, on node: NodeID, after time: Instant) -> Instant?
+  {
+    let logged = [
+      firstChange(of: service, on: node, after: time),
+      cluster.pushLog.firstList(of: service, on: node, after: time),
+    ].compactMap(\.self).min()
+    guard let logged else { return nil }
+    let all = cluster.operations.all
+    let later = all[all.partitioningIndex { $0.opener.at > time - Tolerance.accessLogDelay }...]
+    let request = later.prefix { $0.opener.at <= logged }.first {
+      $0.opener.at > time && ($0.service == service || $0.service.isNone)
+    }
+    return request?.opener.at ?? logged
+  }
+
+  /// The periods in which a node in 1.x mode held an instance, and so got its heartbeats.
+  func timesInOldStores(_ life: ProviderLife) -> [Range<Instant>] {
+    guard !oldModes.isEmpty else { return [] }
+    return withOldStores(life).holdings.flatMap {
+      $0.ranges { $0.isInOldStore && $0.state == .held }
+    }
   }
 
   private func holdings(of life: ProviderLife, in period: OldStores.Period) -> Steps<

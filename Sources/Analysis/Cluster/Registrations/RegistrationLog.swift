@@ -51,6 +51,13 @@ final class RegistrationLog {
     /// For each of the first eight nodes, one more than the ticks from `first` to its own line; 0 without a line.
     var delays = InlineArray<8, UInt8>(repeating: 0)
 
+    /// The time from `first` to the last line of a peer; nil if no peer has one.
+    var longestDelayMs: Int64? {
+      var ticks: UInt8 = 0
+      for index in delays.indices { ticks = max(ticks, delays[index]) }
+      return ticks == 0 ? nil : Int64(ticks - 1) * RegistrationLog.tickMs
+    }
+
     func time(on node: NodeID) -> Instant? {
       if node == first.node { return first.at }
       let index = Int(node.rawValue) - 1
@@ -107,6 +114,29 @@ final class RegistrationLog {
       return true
     }
     return nodes.allSatisfy { entry.time(on: $0) != nil }
+  }
+
+  /// The line that made an entry's change; nil if the entry has only late or repeated copies of an earlier one.
+  ///
+  /// Distro sends what a node logs twice within its delay only once, so the copies of the first line are here.
+  func origin(of entry: Entry) -> PackedCitation? {
+    var position = entry.previous
+    while position > 0, case let earlier = entries[Int(position) - 1] {
+      let isRelated =
+        earlier.service == entry.service || earlier.service.isNone || entry.service.isNone
+      if isRelated, earlier.kind == .added || earlier.kind.isDeparture {
+        let isSame =
+          entry.kind == .disconnected
+          ? earlier.kind == .disconnected : earlier.kind.isDeparture == entry.kind.isDeparture
+        guard isSame else { break }
+        let isUnsent =
+          earlier.longestDelayMs == nil && earlier.first.node == entry.first.node
+          && entry.first.at - earlier.first.at <= Tolerance.usualSync
+        return isUnsent ? origin(of: earlier) : nil
+      }
+      position = earlier.previous
+    }
+    return entry.first
   }
 
   func recordConnect(of address: AddressID, _ event: Event) {

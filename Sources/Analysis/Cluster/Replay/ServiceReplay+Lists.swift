@@ -265,9 +265,12 @@ extension ServiceReplay {
     recordVisibility(client ?? .none, isHidden: one.hides, by: observation, operation: one.id)
     // The old and the new connection of one provider publish the same instance.
     let hasDoubles = (0..<state.clients.count).contains(Int(observation.published))
-    guard hasDoubles || clients.contains(where: names.isSecondConnection) else { return }
-    for other in clients where other != client {
-      revise(other, to: one.hides ? .hidden : .shown, by: observation)
+    let isOneInstance = hasDoubles || clients.contains(where: names.isSecondConnection)
+    // Double writing copies a connection's instance to its address, and before 2.1.1 no size shows that.
+    let mayBeCopied = observation.published < 0 && !clients.allSatisfy(names.isConnection)
+    for other in clients where other != client && (isOneInstance || mayBeCopied) {
+      let isTarget = isOneInstance || !names.isConnection(other)
+      revise(other, to: !isTarget ? .unknown : one.hides ? .hidden : .shown, by: observation)
     }
   }
 

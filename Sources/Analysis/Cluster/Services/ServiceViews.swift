@@ -226,7 +226,7 @@ package struct ServiceViews {
     return views[view].base.delivered > 0
   }
 
-  /// Folds observations older than `ServiceView.retentionMs` into the base states, preserving the effects of closed
+  /// Folds observations older than `ServiceView.retentionMs` into the base states, preserving the changes of closed
   /// operations.
   ///
   /// For a service with open operations, age is measured from the oldest of them. Called every second; each call folds

@@ -10,7 +10,7 @@ extension SourceTreeBuilder {
   mutating func joinCopies() {
     let order = tree.nodes.indices.sorted {
       let (a, b) = (tree.nodes[$0], tree.nodes[$1])
-      if a.isArchived != b.isArchived { return b.isArchived }
+      if a.isDrawn != b.isDrawn { return b.isDrawn }
       return (a.name.utf8.count, a.name) < (b.name.utf8.count, b.name)
     }
     var byHead: [[UInt8]: [(node: Int, file: DiscoveredFile)]] = [:]
@@ -133,7 +133,7 @@ extension DiscoveredFile {
 
 extension SourceTree.Node {
   /// Whether all the node's files are archive members.
-  fileprivate var isArchived: Bool {
+  fileprivate var isDrawn: Bool {
     groups.allSatisfy { $0.files.allSatisfy { $0.archive != nil } }
   }
 

@@ -112,7 +112,7 @@ extension ShortAnswerBuilder {
     guard finding.matches(anyOf: .syncDelay, .syncMissing, .splitView),
       let operation = wording.index.operation(of: finding)
     else { return true }
-    return !facts.operations[operation].hasLag
+    return !facts.operations[operation].isOverdue
   }
 
   /// Entries for faults that have ended, one per kind and incident.

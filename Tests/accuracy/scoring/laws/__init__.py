@@ -18,6 +18,7 @@ LAWS: dict[str, Callable[[Trial, Random], None]] = {
     "blind": claims.check_blind,
     "filter": claims.check_filter,
     "over": claims.check_over,
+    "slowest": claims.check_slowest,
     "invented": searches.check_invented,
 }
 MEASURES = (*LAWS, "invented-searches", "invented-exports")

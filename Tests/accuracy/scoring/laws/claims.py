@@ -3,7 +3,7 @@
 from pathlib import Path
 from random import Random
 
-from .. import verdicts
+from .. import tool, verdicts
 from ..tool import Json
 from .trial import HARMED_S, Trial, sample
 
@@ -84,3 +84,16 @@ def check_over(trial: Trial, random: Random) -> None:
             reading = trial.truth.local_time(trial.nodes[0].name, 1000 * second)
             problem = f"three logs until {reading:%T}: the state is {answer['state']}"
             trial.tally.check("over", answer["state"] not in ("over", "well"), problem)
+
+
+def check_slowest(trial: Trial, random: Random) -> None:
+    """A node's slowest delay is that of its worst row in `sync`, and the report has the same."""
+    table = tool.cached_report(trial.context, "sync", *trial.nodes, statuses=(0, 1, 2))
+    reported = {one["node"]: one for one in trial.whole["visibilityDelays"]}
+    for node in table["nodes"]:
+        name = node["node"]
+        own = [row["delayMs"] for row in table["never"] + table["delays"] if row["node"] == name]
+        other = reported.get(name, {})
+        figures = {*([max(own)] if own else []), node["slowestMs"], other.get("maxMs")}
+        is_same = len(figures) == 1 and node["never"] == other.get("notApplied")
+        trial.tally.check("slowest", is_same, f"{name}: {node} and {other}")

@@ -9,16 +9,16 @@ struct EffectTests {
   static let client = "10.0.1.21:8080#true"
 
   /// The per-node effects of the operation with the given index.
-  private static func effects(
+  private static func deliveries(
     _ scene: Scenario, of number: Int = 0, to end: Double? = nil
-  ) throws -> [OperationEffect] {
+  ) throws -> [Delivery] {
     let clusterState = scene.play(to: end)
     try #require(clusterState.operations.all.count > number)
-    return clusterState.effects(of: clusterState.operations[number])
+    return clusterState.deliveries(of: clusterState.operations[number])
   }
 
-  private static func words(_ effects: [OperationEffect]) -> [String] {
-    effects.map {
+  private static func words(_ deliveries: [Delivery]) -> [String] {
+    deliveries.map {
       [$0.state.rawValue, $0.reason?.rawValue].compactMap { $0 }.joined(separator: " ")
     }
   }
@@ -38,14 +38,17 @@ struct EffectTests {
     var scene = Self.offline()
     scene.clocks[3] = ClockOffsetBounds(low: -40, high: 60, applied: 10, pairs: 9)
     scene.pushAll("orders", 0, of: 1, at: 31)
-    let effects = try Self.effects(scene)
-    #expect(Self.words(effects) == ["applied", "applied", "applied"])
-    #expect(effects[0].from == Scenario.at(30.94) - 5 && effects[0].to == Scenario.at(31.02) + 5)
-    #expect(effects[2].from == Scenario.at(30.94) - 50 && effects[2].to == Scenario.at(31.02) + 50)
+    let deliveries = try Self.deliveries(scene)
+    #expect(Self.words(deliveries) == ["applied", "applied", "applied"])
+    #expect(
+      deliveries[0].from == Scenario.at(30.94) - 5 && deliveries[0].to == Scenario.at(31.02) + 5)
+    #expect(
+      deliveries[2].from == Scenario.at(30.94) - 50 && deliveries[2].to == Scenario.at(31.02) + 50)
     // Processed from 29.9 until some time in second 30, with 5 ms of uncertainty at each end.
-    #expect(effects[0].delayLow == -70)
-    #expect(effects[0].delayHigh == 1_130)
-    #expect(effects.allSatisfy { $0.basis == .pushGap && $0.evidence.count == 1 && $0.back == nil })
+    #expect(deliveries[0].delayLow == -70)
+    #expect(deliveries[0].delayHigh == 1_130)
+    #expect(
+      deliveries.allSatisfy { $0.basis == .pushGap && $0.evidence.count == 1 && $0.back == nil })
   }
 
   @Test("A node whose later lists still show the instance has not applied the offline")
@@ -53,11 +56,11 @@ struct EffectTests {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
     scene.push(3, "orders", 1, of: 1, at: 40)
-    let effects = try Self.effects(scene, to: 60)
-    #expect(Self.words(effects) == ["applied", "applied", "not-applied still-shown"])
-    #expect(effects[2].evidence.count == 1)
+    let deliveries = try Self.deliveries(scene, to: 60)
+    #expect(Self.words(deliveries) == ["applied", "applied", "not-applied still-shown"])
+    #expect(deliveries[2].evidence.count == 1)
     // Only a list that was due says so.
-    #expect(Self.words(try Self.effects(scene, to: 34))[2] == "not-evaluable no-push")
+    #expect(Self.words(try Self.deliveries(scene, to: 34))[2] == "not-evaluable no-push")
   }
 
   @Test("An earlier state is assumed to hold only as far as the node's logs reach")
@@ -71,10 +74,11 @@ struct EffectTests {
       scene.push(node, "orders", 0, of: 1, at: 91)
     }
     // Node 3 has logged no list for this period.
-    let effects = try Self.effects(scene, of: 2, to: 120)
-    #expect(Self.words(effects) == ["applied", "applied", "not-evaluable no-log"])
+    let deliveries = try Self.deliveries(scene, of: 2, to: 120)
+    #expect(Self.words(deliveries) == ["applied", "applied", "not-evaluable no-push"])
+    // Nor does a later one show whether it applied both changes or neither.
     scene.push(3, "orders", 0, of: 1, at: 95)
-    #expect(Self.words(try Self.effects(scene, of: 2, to: 120))[2] == "unchanged already")
+    #expect(Self.words(try Self.deliveries(scene, of: 2, to: 120))[2] == "not-evaluable no-push")
   }
 
   @Test(
@@ -87,7 +91,7 @@ struct EffectTests {
     }
     scene.put(2, "orders", Self.a, enabled: true, at: 30.1)
     scene.push(1, "orders", 1, of: 1, at: 60)
-    #expect(Self.words(try Self.effects(scene, to: 90))[0] == "not-evaluable no-push")
+    #expect(Self.words(try Self.deliveries(scene, to: 90))[0] == "not-evaluable no-push")
     var gone = Scenario()
     for node in 1...3 {
       gone.connect(node, Self.client, at: 1)
@@ -95,7 +99,8 @@ struct EffectTests {
     }
     gone.put(2, "orders", Self.a, enabled: false, at: 30.1)
     gone.withdraw("orders", Self.client, owner: 2, at: 32)
-    #expect(Self.words(try Self.effects(gone, to: 90)).allSatisfy { $0 == "not-evaluable no-push" })
+    #expect(
+      Self.words(try Self.deliveries(gone, to: 90)).allSatisfy { $0 == "not-evaluable overtaken" })
   }
 
   @Test("A list rebuilt before the change was due is no evidence")
@@ -103,7 +108,7 @@ struct EffectTests {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
     scene.push(3, "orders", 1, of: 1, at: 30.2)
-    #expect(Self.words(try Self.effects(scene, to: 60))[2] == "not-evaluable no-push")
+    #expect(Self.words(try Self.deliveries(scene, to: 60))[2] == "not-evaluable no-push")
   }
 
   @Test("A node that pushed no later list cannot be evaluated")
@@ -111,7 +116,7 @@ struct EffectTests {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
     #expect(
-      Self.words(try Self.effects(scene, to: 60))
+      Self.words(try Self.deliveries(scene, to: 60))
         == ["applied", "applied", "not-evaluable no-push"])
   }
 
@@ -124,7 +129,7 @@ struct EffectTests {
     }
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
-    #expect(Self.words(try Self.effects(scene))[2] == "not-evaluable no-log")
+    #expect(Self.words(try Self.deliveries(scene))[2] == "not-evaluable no-log")
   }
 
   @Test("An offline of a hidden instance changes nothing")
@@ -133,8 +138,8 @@ struct EffectTests {
     scene.pushAll("orders", 0, of: 1, at: 31)
     scene.put(2, "orders", Self.a, enabled: false, at: 60.1)
     scene.pushAll("orders", 0, of: 1, at: 61)
-    let effects = try Self.effects(scene, of: 1)
-    #expect(Set(Self.words(effects)) == ["unchanged already"])
+    let deliveries = try Self.deliveries(scene, of: 1)
+    #expect(Set(Self.words(deliveries)) == ["unchanged already"])
   }
 
   @Test("An offline of an absent instance changes nothing")
@@ -142,12 +147,12 @@ struct EffectTests {
     var scene = Self.offline()
     scene.withdraw("orders", Self.client, owner: 2, at: 20)
     scene.pushAll("orders", 0, of: 0, at: 31)
-    #expect(Set(Self.words(try Self.effects(scene))) == ["unchanged already"])
+    #expect(Set(Self.words(try Self.deliveries(scene))) == ["unchanged already"])
     var never = Scenario()
     never.pushAll("orders", 0, of: 0, at: 5)
     never.put(2, "orders", Self.a, enabled: false, at: 30.1)
     never.pushAll("orders", 0, of: 0, at: 31)
-    #expect(Set(Self.words(try Self.effects(never))) == ["unchanged absent"])
+    #expect(Set(Self.words(try Self.deliveries(never))) == ["unchanged absent"])
   }
 
   @Test("An offline is not applied if the instance stays listed until it leaves")
@@ -157,7 +162,7 @@ struct EffectTests {
     scene.push(3, "orders", 1, of: 1, at: 35)
     scene.remove(3, "orders", Self.client, at: 38)
     scene.push(3, "orders", 0, of: 0, at: 38.6)
-    #expect(Self.words(try Self.effects(scene))[2] == "not-applied left")
+    #expect(Self.words(try Self.deliveries(scene))[2] == "not-applied left")
   }
 
   @Test("An offline cannot be evaluated if the instance leaves before a list is due")
@@ -167,7 +172,7 @@ struct EffectTests {
     scene.push(3, "orders", 1, of: 1, at: 30.2)
     scene.remove(3, "orders", Self.client, at: 33)
     scene.push(3, "orders", 0, of: 0, at: 33.6)
-    #expect(Self.words(try Self.effects(scene))[2] == "not-evaluable no-push")
+    #expect(try Self.deliveries(scene)[2].state == .notEvaluable)
   }
 
   @Test("An offline cannot be evaluated if an online follows at once")
@@ -175,9 +180,8 @@ struct EffectTests {
     var scene = Self.offline()
     scene.put(2, "orders", Self.a, enabled: true, at: 31.1, took: 10)
     scene.pushAll("orders", 1, of: 1, at: 31.7)
-    let words = Set(Self.words(try Self.effects(scene)))
-    // No list was pushed between the two.
-    #expect(words == ["not-evaluable no-push"], "\(words)")
+    let words = Set(Self.words(try Self.deliveries(scene)))
+    #expect(words == ["not-evaluable overtaken"], "\(words)")
   }
 
   @Test("A failed offline is evaluated only on nodes that show an effect")
@@ -186,7 +190,7 @@ struct EffectTests {
     scene.push(1, "orders", 0, of: 1, at: 31)
     for node in [2, 3] { scene.push(node, "orders", 1, of: 1, at: 31) }
     #expect(
-      Self.words(try Self.effects(scene))
+      Self.words(try Self.deliveries(scene))
         == ["applied", "not-evaluable failed", "not-evaluable failed"])
   }
 
@@ -194,7 +198,7 @@ struct EffectTests {
   func hidden() throws {
     var scene = Scenario()
     scene.hiddenPut(1, at: 30)
-    #expect(Set(Self.words(try Self.effects(scene))) == ["not-evaluable hidden-body"])
+    #expect(Set(Self.words(try Self.deliveries(scene))) == ["not-evaluable hidden-body"])
   }
 
   @Test(
@@ -206,9 +210,10 @@ struct EffectTests {
     scene.disconnect(2, Self.client, at: 90)
     scene.push(2, "orders", 0, of: 0, at: 90.6)
     scene.change(2, "orders", Self.client, at: 100)
-    let effects = try Self.effects(scene, to: 120)
-    #expect(effects[0].back?.kind == .shownAgain && effects[0].back?.from == Scenario.at(89.94))
-    #expect(effects[1].back == nil && effects[2].back == nil)
+    let deliveries = try Self.deliveries(scene, to: 120)
+    #expect(
+      deliveries[0].back?.kind == .shownAgain && deliveries[0].back?.from == Scenario.at(89.94))
+    #expect(deliveries[1].back == nil && deliveries[2].back == nil)
   }
 
   @Test("A requested online is not a reappearance")
@@ -217,10 +222,10 @@ struct EffectTests {
     scene.pushAll("orders", 0, of: 1, at: 31)
     scene.put(2, "orders", Self.a, enabled: true, at: 60.1)
     scene.pushAll("orders", 1, of: 1, at: 61)
-    #expect(try Self.effects(scene).allSatisfy { $0.back == nil })
-    let second = try Self.effects(scene, of: 1)
+    #expect(try Self.deliveries(scene).allSatisfy { $0.back == nil })
+    let second = try Self.deliveries(scene, of: 1)
     #expect(Set(Self.words(second)) == ["applied"])
-    #expect(second.allSatisfy { $0.transition?.kind == .shownAgain })
+    #expect(second.allSatisfy { $0.end == .arrived && $0.basis == .pushGap })
   }
 
   @Test("On 1.x datum lines show the effect, which reaches the receiving node late")
@@ -230,10 +235,10 @@ struct EffectTests {
     scene.put(2, "orders", Self.a, enabled: false, at: 30.4, took: 30)
     scene.put(1, "orders", Self.a, enabled: false, by: .node(2), at: 30.4, took: 10)
     scene.datumAll(.datumDisabled, "orders", Self.a, owner: 1, at: 30.4)
-    let effects = try Self.effects(scene)
-    #expect(Self.words(effects) == ["applied", "applied", "applied"])
-    #expect(effects.allSatisfy { $0.basis == .datum })
-    #expect((effects[1].delayLow ?? 0) > 1_000 && (effects[1].delayHigh ?? 0) < 3_000)
+    let deliveries = try Self.deliveries(scene)
+    #expect(Self.words(deliveries) == ["applied", "applied", "applied"])
+    #expect(deliveries.allSatisfy { $0.basis == .datum })
+    #expect((deliveries[1].delayLow ?? 0) > 1_000 && (deliveries[1].delayHigh ?? 0) < 3_000)
   }
 
   @Test(
@@ -245,9 +250,9 @@ struct EffectTests {
     scene.put(1, "orders", Self.a, enabled: false, at: 30.4, took: 10)
     for node in [1, 2] { scene.datum(node, .datumDisabled, "orders", Self.a, at: 30.4) }
     #expect(
-      Self.words(try Self.effects(scene, to: 60))
+      Self.words(try Self.deliveries(scene, to: 60))
         == ["applied", "applied", "not-applied silent"])
-    #expect(Self.words(try Self.effects(scene, to: 35))[2] == "not-evaluable no-log")
+    #expect(Self.words(try Self.deliveries(scene, to: 35))[2] == "not-evaluable no-log")
   }
 
   // MARK: logs that begin later
@@ -260,9 +265,9 @@ struct EffectTests {
     for node in [1, 2] { scene.push(node, "orders", 1, of: 2, at: 31) }
     // Too late to be attributed to this offline.
     scene.push(3, "orders", 1, of: 2, at: 37)
-    let effects = try Self.effects(scene, to: 60)
-    #expect(Self.words(effects) == ["applied", "applied", "not-evaluable no-log"])
-    #expect(effects[0].basis == .pushGap)
+    let deliveries = try Self.deliveries(scene, to: 60)
+    #expect(Self.words(deliveries) == ["applied", "applied", "not-evaluable no-push"])
+    #expect(deliveries[0].basis == .pushGap)
   }
 
   @Test("The first list of a log does not show when an instance was hidden")
@@ -271,7 +276,7 @@ struct EffectTests {
     for node in 1...3 { scene.change(node, "orders", Self.client, at: 1) }
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     scene.pushAll("orders", 0, of: 1, at: 40)
-    #expect(Set(Self.words(try Self.effects(scene, to: 60))) == ["not-evaluable no-push"])
+    #expect(Set(Self.words(try Self.deliveries(scene, to: 60))) == ["not-evaluable no-push"])
   }
 
   @Test("A later registration does not reveal the earlier state")
@@ -280,7 +285,7 @@ struct EffectTests {
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     scene.publish("orders", Self.client, owner: 2, at: 40)
     scene.withdraw("orders", Self.client, owner: 2, at: 60)
-    #expect(Set(Self.words(try Self.effects(scene, to: 90))) == ["not-evaluable no-push"])
+    #expect(Set(Self.words(try Self.deliveries(scene, to: 90))) == ["not-evaluable no-push"])
   }
 
   @Test("A delay is not reported if the node's clock skew is unknown")
@@ -290,13 +295,13 @@ struct EffectTests {
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
     scene.push(3, "orders", 0, of: 1, at: 61)
     #expect(
-      Self.words(try Self.effects(scene, to: 90))
+      Self.words(try Self.deliveries(scene, to: 90))
         == ["applied", "applied", "not-evaluable clock-unknown"])
   }
 
   // MARK: online
 
-  @Test("An online distinguishes listed, absent and still hidden instances")
+  @Test("A node that lacks or still hides an instance has not applied its online")
   func onlines() throws {
     var scene = Scenario()
     scene.change(1, "orders", Self.client, at: 1)
@@ -308,8 +313,8 @@ struct EffectTests {
     scene.push(1, "orders", 1, of: 1, at: 35)
     scene.push(2, "orders", 0, of: 0, at: 35)
     scene.push(3, "orders", 0, of: 1, at: 35)
-    let words = Self.words(try Self.effects(scene, to: 60))
-    #expect(words == ["unchanged already", "unchanged absent", "not-applied still-shown"])
+    let words = Self.words(try Self.deliveries(scene, to: 60))
+    #expect(words == ["unchanged already", "not-applied silent", "not-applied still-shown"])
   }
 
   @Test("An online without a later list cannot be evaluated")
@@ -317,7 +322,7 @@ struct EffectTests {
     var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: true, at: 30.1)
-    #expect(Set(Self.words(try Self.effects(scene, to: 60))) == ["not-evaluable no-push"])
+    #expect(Set(Self.words(try Self.deliveries(scene, to: 60))) == ["not-evaluable no-push"])
   }
 
   @Test("An online that some node's lists do not follow is not applied there")
@@ -328,7 +333,7 @@ struct EffectTests {
     for node in [1, 2] { scene.push(node, "orders", 1, of: 1, at: 61) }
     scene.push(3, "orders", 0, of: 1, at: 70)
     #expect(
-      Self.words(try Self.effects(scene, of: 1, to: 90))
+      Self.words(try Self.deliveries(scene, of: 1, to: 90))
         == ["applied", "applied", "not-applied still-shown"])
   }
 
@@ -342,12 +347,12 @@ struct EffectTests {
     scene.remove(2, "orders", Self.client, at: 30.2)
     scene.remove(1, "orders", Self.client, at: 31.3)
     scene.push(1, "orders", 0, of: 0, at: 31.8)
-    let effects = try Self.effects(scene, to: 60)
-    #expect(Self.words(effects) == ["applied", "applied", "not-applied silent"])
-    #expect(effects[0].basis == .pushGap && effects[1].basis == .clientLine)
-    #expect(effects[1].from == Scenario.at(30.6) - 5)
+    let deliveries = try Self.deliveries(scene, to: 60)
+    #expect(Self.words(deliveries) == ["applied", "applied", "not-applied silent"])
+    #expect(deliveries[0].basis == .pushGap && deliveries[1].basis == .clientLine)
+    #expect(deliveries[1].from == Scenario.at(30.6) - 5)
     // The log ends before the sync of the removal can be called missing.
-    #expect(Self.words(try Self.effects(scene, to: 33))[2] == "not-evaluable no-log")
+    #expect(Self.words(try Self.deliveries(scene, to: 33))[2] == "not-evaluable no-log")
   }
 
   @Test("An expiry soon after a failed removal is not that removal's effect")
@@ -358,7 +363,7 @@ struct EffectTests {
     scene.expire(2, "orders", Self.a, at: 35)
     for node in 1...3 { scene.remove(node, "orders", Self.client, at: 35.1) }
     scene.pushAll("orders", 0, of: 0, at: 36)
-    #expect(Set(Self.words(try Self.effects(scene))) == ["not-applied expired"])
+    #expect(Set(Self.words(try Self.deliveries(scene))) == ["not-applied expired"])
   }
 
   @Test("A repeated reappearance ends only with the last transition")
@@ -370,9 +375,9 @@ struct EffectTests {
     scene.push(3, "orders", 0, of: 0, at: 65.6)
     scene.change(3, "orders", Self.client, at: 70)
     scene.push(3, "orders", 1, of: 1, at: 70.6)
-    #expect(try Self.effects(scene, to: 80)[2].backEnded == nil)
+    #expect(try Self.deliveries(scene, to: 80)[2].backEnded == nil)
     scene.push(3, "orders", 0, of: 1, at: 100)
-    let ended = try #require(try Self.effects(scene, to: 120)[2].backEnded)
+    let ended = try #require(try Self.deliveries(scene, to: 120)[2].backEnded)
     #expect(ended.changedAt > Scenario.at(98))
   }
 
@@ -383,7 +388,7 @@ struct EffectTests {
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 60.3)
     for node in 1...3 { scene.remove(node, "orders", Self.client, at: 60.4) }
     scene.pushAll("orders", 0, of: 0, at: 61)
-    #expect(Set(Self.words(try Self.effects(scene, of: 1))) == ["unchanged already"])
+    #expect(Set(Self.words(try Self.deliveries(scene, of: 1))) == ["unchanged already"])
   }
 
   @Test("Removing an absent instance changes nothing")
@@ -391,10 +396,10 @@ struct EffectTests {
     var scene = Scenario()
     scene.pushAll("orders", 0, of: 0, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
-    #expect(Set(Self.words(try Self.effects(scene))) == ["unchanged absent"])
+    #expect(Set(Self.words(try Self.deliveries(scene))) == ["unchanged absent"])
   }
 
-  @Test("An expiry long after a removal is not that removal's effect")
+  @Test("A removal has arrived when the list shows it, even by an expiry")
   func expired() throws {
     var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -402,7 +407,9 @@ struct EffectTests {
     for node in [1, 2] { scene.remove(node, "orders", Self.client, at: 30.3) }
     scene.expire(3, "orders", Self.a, at: 59.9)
     scene.remove(3, "orders", Self.client, at: 60)
-    #expect(Self.words(try Self.effects(scene))[2] == "not-applied expired")
+    let delivery = try Self.deliveries(scene)[2]
+    #expect(delivery.end == .arrived)
+    #expect((29_000...30_200).contains(delivery.lackedMs))
   }
 
   @Test("An HTTP DELETE does not affect the instance of a gRPC client")
@@ -412,8 +419,8 @@ struct EffectTests {
     scene.publish("orders", id, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     scene.withdraw("orders", id, owner: 2, at: 200)
-    let effects = try Self.effects(scene)
-    #expect(effects.allSatisfy { $0.state != .applied && $0.back == nil })
+    let deliveries = try Self.deliveries(scene)
+    #expect(deliveries.allSatisfy { $0.state != .applied && $0.back == nil })
   }
 
   @Test("A failed removal is not expected to change anything")
@@ -421,7 +428,7 @@ struct EffectTests {
     var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3, status: 500)
-    #expect(Set(Self.words(try Self.effects(scene))) == ["not-evaluable failed"])
+    #expect(Set(Self.words(try Self.deliveries(scene))) == ["not-evaluable failed"])
   }
 
   @Test("A gRPC deregistration reaches every node, and a new connection is no reappearance")
@@ -431,9 +438,9 @@ struct EffectTests {
     scene.publish("orders", id, owner: 2, at: 1)
     scene.withdraw("orders", id, owner: 2, at: 30)
     scene.publish("orders", "1795384840000_10.0.1.30_5001", owner: 1, at: 60)
-    let effects = try Self.effects(scene)
-    #expect(Self.words(effects) == ["applied", "applied", "applied"])
-    #expect(effects.allSatisfy { $0.back == nil })
+    let deliveries = try Self.deliveries(scene)
+    #expect(Self.words(deliveries) == ["applied", "applied", "applied"])
+    #expect(deliveries.allSatisfy { $0.back == nil })
   }
 
   @Test("Unknown clock skew adds half a second of uncertainty on each side")
@@ -441,7 +448,7 @@ struct EffectTests {
     var scene = Self.offline()
     scene.clocks[1] = nil
     scene.pushAll("orders", 0, of: 1, at: 31)
-    let effect = try Self.effects(scene)[0]
+    let effect = try Self.deliveries(scene)[0]
     #expect(effect.from == Scenario.at(30.94) - 500 && effect.to == Scenario.at(31.02) + 500)
   }
 }

@@ -4,7 +4,7 @@ import Scenarios
 import Testing
 
 @Suite("The visibility history of removed instances on each node")
-struct HistoryArchiveTests {
+struct ListingStoreTests {
   private static let a = "10.0.1.21:8080"
   private static let b = "10.0.1.22:8080"
 
@@ -20,24 +20,24 @@ struct HistoryArchiveTests {
 
   /// Each instance's history as one string per node, such as "gone, online 1, gone 20".
   private func histories(_ scene: Scenario, to end: Double = 60) -> [String: [String]] {
-    var history = HistoryArchive()
+    var store = ListingStore()
     let clusterState = scene.play(to: end) { second, clusterState in
-      // As in a real run, operations are recorded when their windows end.
-      let all = clusterState.operations.all.filter {
-        $0.span.map { second - $0.to >= 598_000 && second - $0.to < 599_000 } ?? false
+      // As in a real run, operations are sealed when their windows end.
+      for operation in clusterState.operations.all
+      where operation.span.map({ (598_000..<599_000).contains(second - $0.to) }) == true {
+        let service = ServiceHistory(operation.service, clusterState)
+        store.seal(
+          operation, service.history(of: operation), in: service, routine: nil, clusterState)
       }
-      history.record(all.map { ($0, clusterState.effects(of: $0)) }, at: second, clusterState)
     }
-    let remaining = clusterState.operations.all.filter {
-      $0.span.map { clusterState.now - $0.to < 598_000 } ?? true
-    }
-    history.record(remaining.map { ($0, clusterState.effects(of: $0)) }, at: nil, clusterState)
+    var filter = NoFilter()
+    store.finish(calls: [], clusterState, &filter)
     var result: [String: [String]] = [:]
     let whole = ClusterHistory(clusterState, problems: [])
-    for entry in history.entries(clusterState) {
-      let (service, life) = (whole.of(entry.key.service), whole.lives.life(of: entry.key))
-      var one = service.history(of: entry.key)
-      one.tracks = entry.tracks(extendedBy: one, clusterState)
+    for key in store.entries.keys {
+      let (service, life) = (whole.of(key.service), whole.lives.life(of: key))
+      var one = service.history(of: key)
+      one.tracks = store.tracks(continuedBy: one, clusterState)
       whole.complete(&one, in: service, life)
       let tracks = whole.whileServing(one.tracks, life, isSparse: false)
       result[clusterState.names.text(one.key.address)] = tracks.map { track in
@@ -88,9 +88,9 @@ struct HistoryArchiveTests {
 
   @Test("Instances beyond the limit are counted as omitted")
   func many() {
-    var history = HistoryArchive()
+    var (store, filter) = (ListingStore(), NoFilter())
     var scene = Scenario()
-    for index in 0..<HistoryArchive.maxCount + 5 {
+    for index in 0..<ListingStore.maxCount + 5 {
       let address = "10.0.\(index / 200).\(index % 200 + 1):8080"
       // Each operation replays its whole service, so one large service would take quadratic time.
       let service = "orders-\(index / 5)"
@@ -98,9 +98,12 @@ struct HistoryArchiveTests {
       scene.delete(1, service, address, by: .curl("10.0.9.9"), at: 20 + Double(index) / 100)
     }
     let clusterState = scene.play(to: 40)
-    let all = clusterState.operations.all.map { ($0, clusterState.effects(of: $0)) }
-    history.record(all, at: nil, clusterState)
-    #expect(history.entries(clusterState).count == HistoryArchive.maxCount)
-    #expect(history.leftOut == 5)
+    store.finish(calls: [], clusterState, &filter)
+    #expect(store.drawnKeys(clusterState.names).count == ListingStore.maxCount)
+    #expect(store.leftOut == 5)
   }
+}
+
+private struct NoFilter: TraceFilter {
+  func first(_: ServiceID, _: InstanceID, _: ClientID, _: SymbolTable) -> Int? { nil }
 }

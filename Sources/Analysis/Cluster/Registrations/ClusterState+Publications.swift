@@ -1,13 +1,5 @@
 package import Primitives
 
-/// A registration, and the other nodes that logged their copy of it within the usual time.
-package struct Arrival {
-  package let key: InstanceKey
-  package let node: NodeID
-  package let at: Instant
-  package let copies: [(node: NodeID, delayMs: Int64)]
-}
-
 /// The time for which a gRPC connection published a service.
 package struct Publication {
   package struct Key: Hashable {
@@ -26,26 +18,7 @@ package struct Publication {
   package fileprivate(set) var to: Instant?
 }
 
-// What the nodes' own lines say about ordinary registrations, without a replay.
 extension ClusterState {
-  /// Calls `body` for each registration that reached another node in time; later copies are wrong listings.
-  package func eachArrival(_ body: (Arrival) -> Void) {
-    let servers = servers
-    for entry in registrations.entries where entry.kind == .added && !entry.service.isNone {
-      let copies = servers.filter { $0 != entry.first.node }.compactMap { node in
-        entry.time(on: node).map { (node: node, delayMs: $0 - entry.first.at) }
-      }
-      guard !copies.isEmpty else { continue }
-      var key = InstanceKey(entry.service, client: .none, names)
-      key.host = entry.holder.host(names)
-      switch entry.holder {
-      case .address(let address): key.address = address
-      case .connection(let client): key.client = client
-      }
-      body(Arrival(key: key, node: entry.first.node, at: entry.first.at, copies: copies))
-    }
-  }
-
   /// The publications of the gRPC connections, oldest first, by their service and host.
   package var publications: [Publication.Key: [Publication]] {
     var all: [Publication.Key: [Publication]] = [:]

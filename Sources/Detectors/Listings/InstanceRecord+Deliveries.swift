@@ -1,0 +1,113 @@
+import Analysis
+import Primitives
+
+// The deliveries of an instance's changes, by its whole tracks.
+extension InstanceRecord {
+  /// The deliveries of each request that the lines of its window left open, by its id.
+  ///
+  /// Those lines do not show a late end, a fault that only the peers noticed, or a node that serves its old store.
+  func completedDeliveries(_ history: ClusterHistory) -> [Int: [Delivery]] {
+    var completed: [Int: [Delivery]] = [:]
+    for request in requests where isTarget(of: request.operation, history.cluster) {
+      let (operation, first) = (request.operation, request.deliveries)
+      let open = first.indices.filter { !isSettled(first[$0], after: operation, on: $0) }
+      guard !open.isEmpty, operation.status < 400, operation.miss == nil,
+        first.contains(where: \.isOwed), var change = Change(operation, history.cluster)
+      else { continue }
+      let period = removals.first { $0.operation == operation.id }?.period
+      let end = life == nil ? nil : end(of: change, from: change.made.upperBound)
+      change.revokedAt = min(change.revokedAt, period?.upperBound ?? end ?? .distantFuture)
+      // A deregistration over gRPC does not name the instance of an earlier offline.
+      let next = removals.first { $0.period.lowerBound > change.made.upperBound }?.period.lowerBound
+      change.followedAt = min(change.followedAt, next ?? .distantFuture)
+      var all = first
+      let later = deliveries(of: change, history)
+      for index in open {
+        // The tracks of a shared host or connection show less than the lines of the request did.
+        let state = tracks[index].step(at: change.made.upperBound + Tolerance.usualSync).state
+        let isRefuted = state.isListed == !change.kind.hides || later[index].end == .replaced
+        let isVaguer = later[index].to == nil && first[index].to != nil && !isRefuted
+        if isVaguer, !servesOldStore(on: index, after: operation) { continue }
+        if later[index].delayLow == nil, first[index].delayLow == nil { continue }
+        (all[index], completed[operation.id]) = (later[index], [])
+        all[index].isOwed = later[index].isOwed || first[index].isOwed
+        all[index].isDoubtful = first[index].isDoubtful
+        (all[index].back, all[index].backEnded) = (first[index].back, first[index].backEnded)
+      }
+      if let span = operation.span, completed[operation.id] != nil {
+        all.narrow(to: span)
+        completed[operation.id] = all
+      }
+    }
+    return completed
+  }
+
+  /// The registrations and departures that no request accounts for, except those that `eachRoutineChange` has in full.
+  func providerChanges(_ history: ClusterHistory) -> [ProviderChange] {
+    guard let life else { return [] }
+    let own = events.filter { $0.operation == nil && $0.since >= history.horizon }
+    return own.indices.compactMap { position in
+      let stage = own[position]
+      let kind: Change.Kind
+      switch stage.kind {
+      case .registered, .reconnected: kind = .registration
+      case .deregistered, .disconnected, .expired: kind = .removal
+      default: return nil
+      }
+      guard let line = stage.line else { return nil }
+      var change = Change(kind, of: key, by: line, history.cluster)
+      let next = position + 1 < own.count ? own[position + 1].since : .distantFuture
+      change.revokedAt = min(end(of: change, from: stage.since) ?? .distantFuture, next)
+      guard line.at < change.revokedAt else { return nil }
+      var all = deliveries(of: change, history)
+      if life.twinTimes.contains(where: { $0.contains(line.at + Tolerance.usualSync) }) {
+        for index in all.indices { all[index].isDoubtful = all[index].to == nil }
+      }
+      guard all.contains(where: { $0.lackedMs > Tolerance.usualSync - NacosTiming.pushDelay })
+      else {
+        return nil
+      }
+      return ProviderChange(change, line: line, client: life.connections.last ?? .none, all)
+    }
+  }
+
+  /// The first time from `start` on at which the lists no longer have to show a change.
+  private func end(of change: Change, from start: Instant) -> Instant? {
+    stages.periods.first { $0.upperBound > start && $1.kind.shouldBeListed != !change.kind.hides }?
+      .0.lowerBound
+  }
+
+  /// Reads a change from the tracks. A node lacks it only with the proof that a wrong listing needs.
+  private func deliveries(of change: Change, _ history: ClusterHistory) -> [Delivery] {
+    var all = change.deliveries(in: tracksWithPauses, until: history.moment, history.cluster)
+    for (index, delivery) in all.enumerated() where delivery.lackedMs > Tolerance.usualSync {
+      if let arrival = delivery.to {
+        // A starved node rebuilds its lists long after its lines.
+        guard delivery.basis == .clientLine,
+          history.lives.knowledge.starvation(on: index, at: arrival) != nil
+        else { continue }
+        (all[index].to, all[index].delayHigh, all[index].reason) = (nil, nil, .noPush)
+      } else if !delivery.isPresumed, !isProved(lackOf: change, on: index, history) {
+        all[index] = Delivery(delivery.node, .unknown, .noLog)
+      }
+    }
+    return all
+  }
+
+  /// True if a node's own line showed the request in time, or it had nothing to change.
+  private func isSettled(_ delivery: Delivery, after operation: Operation, on index: Int) -> Bool {
+    let isPrompt = delivery.to != nil && delivery.lackedMs <= Tolerance.usualSync
+    return (isPrompt || delivery.end == .needless) && !servesOldStore(on: index, after: operation)
+  }
+
+  private func servesOldStore(on index: Int, after operation: Operation) -> Bool {
+    operation.span.flatMap { life?.holdings[index][$0.to + Tolerance.usualSync] }?.isInOldStore
+      == true
+  }
+
+  /// False for a record without a port, if requests name several instances at its host.
+  private func isTarget(of operation: Operation, _ cluster: ClusterState) -> Bool {
+    operation.instance.isNone || !key.address.isNone
+      || cluster.named(key.service, at: key.host).count < 2
+  }
+}

@@ -1,0 +1,112 @@
+import Analysis
+import Detectors
+import Primitives
+
+/// Finds the node problem that explains a late delivery, and the wrong listing that it caused.
+final class DelayExplanations {
+  let problems: NodeProblemIndex
+  let table: ListingTable
+  private lazy var rowsByHost = Dictionary(grouping: table.rows.borrowed.indices { $0.isCertain }) {
+    InstanceKey(place: table.rows[$0].key)
+  }
+
+  init(_ problems: NodeProblemIndex, _ table: ListingTable) {
+    (self.problems, self.table) = (problems, table)
+  }
+
+  /// The index of the first row that began while a node lacked a change.
+  func row(during delivery: Delivery, of change: Change) -> Int? {
+    rowsByHost[InstanceKey(place: change.key)]?.first { index in
+      table.rows.borrowed.withElement(at: index) { row in
+        row.node == delivery.node && (row.kind == .stale) == change.kind.hides
+          && row.from < delivery.from ?? .distantPast && row.end > change.made.upperBound
+      }
+    }
+  }
+}
+
+extension InstanceKey {
+  /// The service and the host of a key, which is all that some lines name.
+  fileprivate init(place key: InstanceKey) {
+    self = key
+    (address, client) = (.none, .none)
+  }
+}
+
+// The deliveries of requests, and the changes without one.
+extension FactsBuilder {
+  func deliveries(of result: OperationResult, _ explanations: DelayExplanations) -> [Facts.Delivery]
+  {
+    var all = result.deliveries.borrowed.map(delivery)
+    guard all.contains(where: { $0.milliseconds > Tolerance.usualSync }),
+      result.operation.wasAccepted,
+      let change = Change(result.operation, clusterState)
+    else { return all }
+    for (index, own) in result.deliveries.enumerated() where own.lackedMs > Tolerance.usualSync {
+      _ = explain(&all[index], own, of: change, explanations)
+      let isV1 = clusterState.state(of: own.node).isV1(at: change.made.lowerBound)
+      let allowedMs = max(Tolerance(isV1: isV1).lag, own.isOngoing ? 0 : facts.lateLimitMs ?? 0)
+      all[index].isOverdue = change.kind.hides && own.lackedMs > allowedMs
+    }
+    return all
+  }
+
+  /// `findings` has the index of the finding that reports each shown row.
+  func providerChanges(_ explanations: DelayExplanations, findings: [ShownRow]) -> [Facts
+    .ProviderChange]
+  {
+    guard comparesNodes else { return [] }
+    let reporters = Dictionary(firstOf: findings.map { ($0.row, $0.finding) })
+    let limitMs = listsTimelyChanges ? 0 : min(Tolerance.usualSync, facts.lateLimitMs ?? .max)
+    var all: [Facts.ProviderChange] = []
+    explanations.table.eachChange(over: limitMs) { one in
+      let at = one.line.at
+      guard listsTimelyChanges || one.deliveries.contains(where: { $0.lackedMs > limitMs }),
+        selection.includes(from: at, to: one.deliveries.compactMap(\.from).reduce(at, max)),
+        at >= retention.horizon
+      else { return }
+      // The node that made a change has nothing to sync, unless its own list fails to show it.
+      let deliveries = one.deliveries.filter { own in
+        own.delayLow != nil && (own.node != one.line.node || own.lackedMs > Tolerance.usualSync)
+      }.map { own in
+        var made = delivery(own)
+        if own.lackedMs > Tolerance.usualSync,
+          let row = explain(&made, own, of: one.change, explanations)
+        {
+          made.finding = reporters[row]?.map { facts.findings[$0].id }
+        }
+        return made
+      }
+      all.append(
+        Facts.ProviderChange(
+          kind: one.change.kind, subject: subject(of: one.change.key), at: at.milliseconds,
+          origin: nodeName(one.line.node), deliveries: deliveries))
+    }
+    return all.sorted(on: \.at, by: <)
+  }
+
+  private func delivery(_ own: Delivery) -> Facts.Delivery {
+    Facts.Delivery(
+      node: nodeName(own.node), end: own.end, reason: own.reason,
+      interval: own.to.map { Facts.Interval(own.from ?? $0, $0) },
+      leastMs: own.isOwed || own.to != nil ? own.delayLow : nil, mostMs: own.delayHigh,
+      downMs: own.downMs,
+      isOngoing: own.isPending, isCertain: own.isCertain, basis: own.basis,
+      evidence: evidence.ids(own.evidence))
+  }
+
+  /// Adds the cause and the mechanism, and returns the index of the wrong listing.
+  private func explain(
+    _ made: inout Facts.Delivery, _ own: Delivery, of change: Change,
+    _ explanations: DelayExplanations
+  ) -> Int? {
+    let index = explanations.row(during: own, of: change)
+    let row = index.map { explanations.table.rows[$0] }
+    let ofRow = row?.cause(among: explanations.problems)
+    let ofChannel = NodeProblemFinder.cause(of: own, of: change, among: explanations.problems)
+    let isRowDecisive = row?.operations.isEmpty == true || row?.mechanism == .oldStore
+    made.cause = (isRowDecisive ? ofRow : ofChannel ?? ofRow).map { facts.nodeProblems[$0].id }
+    made.mechanism = row?.mechanism
+    return index
+  }
+}
