@@ -4,7 +4,7 @@ package import Primitives
 
 /// The first step of an assessment: the conclusions that need all findings and the cluster state at once.
 ///
-/// After a rule has made a finding, only this type changes or drops it.
+/// Afterwards, only a sighting changes a finding: it ends one that a node's own answer refutes.
 package struct LogAssessment {
   /// What the run knows about its input besides the lines.
   package struct Context {
