@@ -12,7 +12,6 @@ package import Primitives
 /// - Note: `@unchecked Sendable`: a value has one owner, and the readers inside are never handed out.
 package struct LogFollower: ~Copyable, @unchecked Sendable {
   private let arguments: [SourceArgument]
-  private let limits: ReadLimits
   private var builder: SourceTreeBuilder
   private let shared = SharedDescriptors()
   private var reportedErrors: Set<InputError> = []
@@ -44,13 +43,12 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   /// `layouts` holds custom line layouts, `zones` the UTC offsets by node ("" for all nodes), and `streams` serves
   /// standard input and pipes.
   package init(
-    _ arguments: [SourceArgument], limits: ReadLimits = ReadLimits(), layouts: LayoutFile? = nil,
+    _ arguments: [SourceArgument], layouts: LayoutFile? = nil,
     zones: [String: Int16] = [:], streams: FollowedStreams = FollowedStreams()
   ) {
     builder = SourceTreeBuilder(layouts, zones: zones)
     builder.streams = streams
     self.arguments = arguments
-    self.limits = limits
   }
 
   /// Checks all sources for changes.
@@ -135,11 +133,10 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
 
   /// Whether the last poll found a file of the stream; one that is shared by several pods or hosts counts for each.
   package func hasFiles(_ source: SourceID) -> Bool {
-    let (key, hasOwn) = (sets[Int(source.rawValue)].key, sets[Int(source.rawValue)].hasFiles)
-    return hasOwn
-      || sets.contains {
-        $0.hasFiles && $0.key.directory == key.directory && $0.key.name == key.name
-      }
+    let key = sets[Int(source.rawValue)].key
+    return sets.contains {
+      $0.hasFiles && $0.key.directory == key.directory && $0.key.name == key.name
+    }
   }
 
   /// Returns the stream's latest modification time at the last poll, in epoch ms, or nil if it has no files.
@@ -266,7 +263,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
         sets.append(
           TailedLog(
             source: SourceID(UInt16(truncatingIfNeeded: sets.count)), node: node.name,
-            key: group.key, limits: limits, shared: shared))
+            key: group.key, shared: shared))
       }
     }
   }

@@ -126,7 +126,7 @@ extension TailedLog {
         carrier.isEncoded || file.matchesReadPosition(descriptor)
       else { continue }
       files[i].reader = FileReader(
-        descriptor, at: file.offset, limits: limits, isPlain: !carrier.isEncoded, grows: true,
+        descriptor, at: file.offset, isPlain: !carrier.isEncoded, grows: true,
         reading: carrier.file.readOptions)
       return
     }

@@ -13,7 +13,6 @@ struct TailedLog {
   var source: SourceID
   let node: String
   let key: SourceTree.FileGroup.Key
-  let limits: ReadLimits
   /// Open files shared with other followed logs.
   let shared: SharedDescriptors
   /// The tracked file contents, in reading order.
@@ -378,8 +377,7 @@ struct TailedLog {
       end = size
       wanted = other.bytes(before: size, maxCount: TailedFile.markerCount) ?? []
     }
-    let reader = FileReader(
-      descriptor, at: end - Int64(wanted.count), limits: limits, reading: file.readOptions)
+    let reader = FileReader(descriptor, at: end - Int64(wanted.count), reading: file.readOptions)
     let bytes = reader.read(wanted.count).bytes
     if bytes.count < wanted.count { return .copy }
     return bytes == wanted ? .source : nil

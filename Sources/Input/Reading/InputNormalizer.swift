@@ -8,19 +8,14 @@ package final class InputNormalizer: @unchecked Sendable {
   /// Errors that prevented files from being read.
   package internal(set) var errors: [InputError] = []
   let spoolOptions: SpooledInput.SpoolOptions
-  let limits: ReadLimits
   private let knowledge: any LineRecognizer
 
   private static let readSize = 256 * 1024
 
   /// Creates a normaliser that stores temporary files as `place` specifies and recognises lines with `knowledge`.
-  package init(
-    _ place: SpooledInput.SpoolOptions, _ knowledge: any LineRecognizer,
-    limits: ReadLimits = ReadLimits()
-  ) {
+  package init(_ place: SpooledInput.SpoolOptions, _ knowledge: any LineRecognizer) {
     self.spoolOptions = place
     self.knowledge = knowledge
-    self.limits = limits
   }
 
   /// A converted file, and how each step of the conversion changed the line numbers.
@@ -30,7 +25,7 @@ package final class InputNormalizer: @unchecked Sendable {
   }
 
   func unpack(_ path: Path) -> DirectoryWalk {
-    Unpacker(path, in: spoolOptions.directories, limits: limits).listing
+    Unpacker(path, in: spoolOptions.directories).listing
   }
 
   /// Returns a copy with UTF-8 lines, in which the wrappers of collectors are intact, or nil if none is needed.
@@ -143,12 +138,12 @@ package final class InputNormalizer: @unchecked Sendable {
   }
 
   private func plainReader(_ descriptor: OpenFile) -> FileReader {
-    FileReader(descriptor, limits: limits, isPlain: true)
+    FileReader(descriptor, isPlain: true)
   }
 
   /// Returns a reader that strips collector wrappers, unless they name the pod or host that wrote each line.
   private func unwrappingReader(_ descriptor: OpenFile) -> FileReader {
-    let reader = FileReader(descriptor, limits: limits)
+    let reader = FileReader(descriptor)
     return reader.hasLabels ? plainReader(descriptor) : reader
   }
 

@@ -25,9 +25,9 @@ struct Unpacker {
 
   /// Unpacks the file at `path` into the first writable one of `directories`.
   /// - Complexity: O(bytes)
-  init(_ path: Path, in directories: [String], limits: ReadLimits) {
+  init(_ path: Path, in directories: [String]) {
     self.directories = directories
-    bytesLeft = limits.allowed(for: (try? SystemCalls.status(of: path).size) ?? 0)
+    bytesLeft = ReadLimits().allowed(for: (try? SystemCalls.status(of: path).size) ?? 0)
     unpack(path, depth: 0)
     listing.finish()
   }

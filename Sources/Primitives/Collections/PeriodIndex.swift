@@ -26,12 +26,10 @@ package struct PeriodIndex {
   }
 
   /// The indices of the periods that have begun by `start` and last until `end`; the latest start first.
-  package func indices(begunBy start: Instant, lastingUntil end: Instant, limit: Int = .max)
-    -> [Int]
-  {
+  package func indices(begunBy start: Instant, lastingUntil end: Instant) -> [Int] {
     var found: [Int] = []
     var position = entries.partitioningIndex { $0.began > start } - 1
-    while position >= 0, found.count < limit {
+    while position >= 0 {
       if entries[position].ended >= end {
         found.append(entries[position].index)
         position -= 1
