@@ -25,11 +25,7 @@ package struct CommandTable: Sendable {
   package var synonyms: [String: String]
 
   /// The first words of the commands, each once, in table order.
-  package var commandNames: [String] {
-    commands.compactMap(\.words.first).reduce(into: []) { names, name in
-      if names.last != name { names.append(name) }
-    }
-  }
+  package var commandNames: [String] { commands.compactMap(\.words.first).distinct }
 
   /// The commands whose first word is `name`: a single command, or one per subcommand.
   package func rows(of name: String) -> [CommandSpec] {

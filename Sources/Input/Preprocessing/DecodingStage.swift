@@ -266,16 +266,10 @@ struct DecodingStage: Sendable {
 
   /// The pods or hosts and their byte counts in order of first appearance, with the containers of a pod combined.
   var writers: [(name: [UInt8], bytes: Int64)] {
-    var found: [(name: [UInt8], bytes: Int64)] = []
-    for (name, bytes) in labels {
-      let pod = Array(DecodingStage.pod(name[...]))
-      if let known = found.firstIndex(where: { $0.name == pod }) {
-        found[known].bytes += bytes
-      } else {
-        found.append((pod, bytes))
-      }
+    labels.grouped { DecodingStage.pod($0.name[...]) }.map { containers in
+      let pod = DecodingStage.pod(containers[0].name[...])
+      return (name: Array(pod), bytes: containers.reduce(Int64(0)) { $0 + $1.bytes })
     }
-    return found
   }
 
   /// Strips the container from a stern label such as `pod container`; other labels are unchanged.

@@ -49,11 +49,7 @@ struct LineMap: Sendable {
   /// An empty map changes no number.
   /// - Complexity: O(log runs)
   func source(of line: Int) -> Int {
-    var (low, high) = (0, runs.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if runs[middle].first <= line { low = middle + 1 } else { high = middle }
-    }
-    return low == 0 ? line : runs[low - 1].source(of: line)
+    let next = runs.partitioningIndex { $0.first > line }
+    return next == 0 ? line : runs[next - 1].source(of: line)
   }
 }

@@ -58,8 +58,7 @@ struct HTTPTranscriptScanner {
     guard let first = line.first(where: { $0 > 0x20 }), !"{}\"".utf8.contains(first),
       header.match(line) == nil
     else { return false }
-    if case .nothing = LogLineKind(line) { return false }
-    return true
+    return LogLineKind(line) != .nothing
   }
 
   /// Consumes text outside a JSON document, and returns the rest of the line.

@@ -174,16 +174,10 @@ package final class ChildProcess {
 
   /// Reads the available output, up to a limit in case the child writes endlessly.
   private func read() {
-    var buffer = [UInt8](repeating: 0, count: 4_096)
     for _ in 0..<64 where output >= 0 {
-      let count = unsafe buffer.withUnsafeMutableBytes {
-        unsafe Glibc.read(output, $0.baseAddress, $0.count)
-      }
-      guard count > 0 else {
-        if count < 0, errno == EINTR { continue }
-        return
-      }
-      capturedOutput += buffer.prefix(count)
+      let bytes = try? SystemCalls.readOnce(output, at: nil, count: 4_096, waits: false)
+      guard let bytes, !bytes.isEmpty else { return }
+      capturedOutput += bytes
       let excess = capturedOutput.count - ChildProcess.retainedOutputBytes
       if excess > ChildProcess.retainedOutputBytes { capturedOutput.removeFirst(excess) }
     }

@@ -237,8 +237,6 @@ extension IDMap {
     let map: IDMap
     var at = 0
 
-    init(map: IDMap) { self.map = map }
-
     /// The next key and its value.
     public mutating func next() -> (key: Key, value: Value)? {
       guard at < map.count else { return nil }

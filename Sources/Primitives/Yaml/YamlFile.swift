@@ -165,10 +165,6 @@ package struct YamlFileError: Error, Equatable, CustomStringConvertible {
   }
 
   package var description: String { Language.en.pick(message) }
-
-  package static func == (one: YamlFileError, other: YamlFileError) -> Bool {
-    one.message == other.message
-  }
 }
 
 /// A YAML parse error with its position.

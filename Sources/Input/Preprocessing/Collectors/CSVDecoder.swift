@@ -93,9 +93,7 @@ struct CSVDecoder {
       out += [0x7B] + members.joined(separator: [0x2C]) + [0x7D]
     } else {
       let titles = cells.map {
-        String(
-          decoding: $0.dropFirst($0.starts(with: InvisibleCharacters.byteOrderMark) ? 3 : 0),
-          as: UTF8.self)
+        String(decoding: $0.trimmingPrefix(InvisibleCharacters.byteOrderMark), as: UTF8.self)
       }
       names = JSONLogLine.memberNames(ofColumns: titles).map { Array($0.utf8) }
     }

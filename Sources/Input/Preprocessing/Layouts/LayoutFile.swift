@@ -37,11 +37,7 @@ package struct LayoutFile: Sendable {
   }
 
   /// The distinct layouts in entry order, for input that has no file name.
-  package var formats: [LineFormat] {
-    entries.enumerated().filter { index, entry in
-      !entries[..<index].contains { $0.format == entry.format }
-    }.map(\.element.format)
-  }
+  package var formats: [LineFormat] { entries.map(\.format).distinct }
 
   /// Returns the index of the first entry that matches any of `names`.
   package func entry(for names: [String]) -> Int? {

@@ -62,7 +62,6 @@ struct PastedLineExtractor: ~Copyable {
   private static let maxEnds = 8
   /// The minimum number of letters in a candidate, since some patterns match blank or punctuation-only lines.
   private static let minLetters = 6
-  private static let maxLayers = 4
 
   /// Creates an extractor that tries the custom `formats` first.
   init(_ knowledge: any LineRecognizer, _ formats: [LineFormat] = []) {
@@ -182,7 +181,7 @@ struct PastedLineExtractor: ~Copyable {
   /// Splits the line into its collector wrappers and the log text, as file readers do.
   private func collected(_ line: [UInt8]) -> (front: [UInt8], text: [UInt8]) {
     var (front, text): ([UInt8], [UInt8]) = ([], line)
-    for _ in 0..<PastedLineExtractor.maxLayers {
+    for _ in 0..<CollectorFormat.maxLayers {
       let wrapper = CollectorFormat(around: text[...])
       if wrapper != .docker, let object = JSONLogLine(text[...]), !object.message.isEmpty {
         front += PastedLineExtractor.front(ofObject: text)
