@@ -77,10 +77,8 @@ package struct DiscoveredFile: Hashable, Sendable {
     while true {
       let (bytes, outcome) = reader.read(DiscoveredFile.endCount)
       for line in bytes.split(separator: 0x0A).reversed() {
-        switch LogLineKind(line) {
-        case .server(let stamp), .client(let stamp): last = stamp
-        default: continue
-        }
+        guard let stamp = LogLineKind(line).timestamp else { continue }
+        last = stamp
         break
       }
       guard outcome == .more, isEncoded else { return last }

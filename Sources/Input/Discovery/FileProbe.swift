@@ -19,6 +19,9 @@ struct FileProbe: Hashable, Sendable {
     /// A gzip file that yields no data yet, because it is incomplete or corrupt.
     case undecided
 
+    /// Whether the lines are those of a Nacos server or client.
+    var isLog: Bool { self == .server || self == .client }
+
     /// Whether `Unpacker` can open the file.
     var isPacked: Bool { if case .packed(let format) = self { format.isSupported } else { false } }
   }
@@ -80,7 +83,7 @@ struct FileProbe: Hashable, Sendable {
       needsZone = collectorDecoder.needsZone
       zone = collectorDecoder.zone
     }
-    if !isEncoded, content == .server || content == .client, let size = descriptor.status?.size,
+    if !isEncoded, content.isLog, let size = descriptor.status?.size,
       let end = descriptor.bytes(at: max(0, size - 32), count: 32),
       TextEncoding.endsInUTF16(end[...])
     {

@@ -55,25 +55,23 @@ struct LogFileName: Hashable, Sendable {
 
   /// The name of the last file that is missing between two files of one log, by their counters; nil if none is.
   static func missingFile(between earlier: Path, and later: Path) -> String? {
-    func parts(_ path: Path) -> (day: ArraySlice<UInt8>?, number: Int)? {
+    func parts(_ path: Path) -> (day: ArraySlice<UInt8>?, number: Int, stem: String)? {
       let name = path.lastComponent.bytes[...]
       guard let groups = numbered.match(name), let digits = groups[2],
         let number = Int(String(decoding: name[digits], as: UTF8.self))
       else { return nil }
-      return (groups[1].map { name[$0] }, number)
+      let stem = String(decoding: name[..<digits.lowerBound], as: UTF8.self)
+      return (groups[1].map { name[$0] }, number, stem)
     }
-    guard let (day, number) = parts(later) else { return nil }
+    guard let (day, number, stem) = parts(later) else { return nil }
     if let before = parts(earlier), before.day == day {
       guard abs(number - before.number) > 1 else { return nil }
     } else if day == nil || number == 0 {
       // Logback begins each day with 0.
       return nil
     }
-    let name = later.lastComponent.bytes[...]
-    guard let counter = numbered.match(name)?[2] else { return nil }
     // The counter of logrotate grows with age.
-    return String(decoding: name[..<counter.lowerBound], as: UTF8.self)
-      + String(day == nil ? number + 1 : number - 1)
+    return stem + String(day == nil ? number + 1 : number - 1)
   }
 
   /// Parses the last component of `path`.

@@ -176,8 +176,7 @@ extension ToolOutputKind {
       if let output = ToolOutputKind(head: head[...]) {
         self = .output(output)
       } else {
-        let content = FileProbe(bytes: head[...]).content
-        self = content == .server || content == .client ? .log : .other
+        self = FileProbe(bytes: head[...]).content.isLog ? .log : .other
       }
     }
   }

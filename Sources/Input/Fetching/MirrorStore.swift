@@ -138,10 +138,7 @@ final class MirrorStore {
   private func write(_ bytes: [UInt8], at offset: Int64, of path: Path, modified: Int)
     throws(SystemError)
   {
-    let descriptor = unsafe SystemCalls.withCString(path) {
-      unsafe open($0, O_WRONLY | O_CREAT | O_CLOEXEC, 0o600)
-    }
-    guard descriptor >= 0 else { throw .last }
+    let descriptor = try SystemCalls.create(path, flags: O_WRONLY)
     defer { close(descriptor) }
     lseek(descriptor, off_t(offset), SEEK_SET)
     try SystemCalls.write(descriptor, bytes)

@@ -29,11 +29,7 @@ enum LineOrder: Sendable {
       let end = rest.firstIndex(of: 0x0A) ?? rest.endIndex
       let line = rest[..<end]
       rest = rest[end...].dropFirst()
-      let stamp: Int64
-      switch LogLineKind(line) {
-      case .server(let found), .client(let found): stamp = found
-      case .startUp, .timed, .nothing: continue
-      }
+      guard let stamp = LogLineKind(line).timestamp else { continue }
       asked += 1
       if let last, stamp > last.stamp { forward += 1 }
       if let last, stamp < last.stamp { back += 1 }

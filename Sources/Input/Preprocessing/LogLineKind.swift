@@ -31,6 +31,14 @@ package enum LogLineKind: Equatable, Sendable {
     }
   }
 
+  /// The timestamp of a server's or a client's line.
+  var timestamp: Int64? {
+    switch self {
+    case .server(let stamp), .client(let stamp): stamp
+    case .startUp, .timed, .nothing: nil
+    }
+  }
+
   /// Whether the line begins as logback writes it, with a date, or as Tomcat does, with `host ident user [date]`.
   package static func hasTimestamp(_ line: ArraySlice<UInt8>) -> Bool {
     if stamp(line) != nil { return true }

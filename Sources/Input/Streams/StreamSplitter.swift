@@ -108,14 +108,9 @@ struct StreamSplitter {
       held.bytes.removeLast(held.bytes.suffix(2) == [0x0D, 0x0A] ? 2 : min(1, held.bytes.count))
       return pieces.append(held)
     }
-    var piece = Piece(part: Part(), writer: writer, bytes: line)
-    switch LogLineKind(text[...]) {
-    case .server(let timestamp):
-      piece.timestamp = timestamp
-      if channel.file == nil { updateLog(of: &channel, text) }
-    case .client(let timestamp): piece.timestamp = timestamp
-    case .startUp, .timed, .nothing: break
-    }
+    let kind = LogLineKind(text[...])
+    var piece = Piece(part: Part(), writer: writer, bytes: line, timestamp: kind.timestamp)
+    if case .server = kind, channel.file == nil { updateLog(of: &channel, text) }
     if let file = channel.file {
       (piece.part, piece.bytes) = (Part(writer: writer, file: file), text)
       if let held = channel.held { pieces.append(held) }

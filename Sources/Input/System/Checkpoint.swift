@@ -77,7 +77,7 @@ package struct Checkpoint: Equatable, Sendable {
     enum Step: String { case create, write, sync, rename, syncDirectory }
     var step = Step.create
     do throws(SystemError) {
-      let descriptor = try SystemCalls.create(temporary)
+      let descriptor = try SystemCalls.create(temporary, flags: O_WRONLY | O_TRUNC)
       defer { close(descriptor) }
       step = .write
       try SystemCalls.write(descriptor, encoded)

@@ -96,10 +96,7 @@ package struct FileLock: ~Copyable {
   /// On a file system without locks, this succeeds but excludes nobody.
   /// - Throws: the error of the system; `EWOULDBLOCK` where another process has it.
   package init(_ path: Path) throws(SystemError) {
-    let descriptor = unsafe SystemCalls.withCString(path) {
-      unsafe open($0, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-    }
-    guard descriptor >= 0 else { throw .last }
+    let descriptor = try SystemCalls.create(path, flags: O_RDWR)
     if flock(descriptor, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
       let error = SystemError.last
       close(descriptor)

@@ -156,9 +156,9 @@ package enum SystemCalls {
 
   private static let nameOffset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 19
 
-  /// Creates or empties a file that only its owner may read.
-  static func create(_ path: Path) throws(SystemError) -> Int32 {
-    let flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC
+  /// Opens a file with further `flags` of open(2); if it is missing, creates one that only its owner may read.
+  static func create(_ path: Path, flags: Int32) throws(SystemError) -> Int32 {
+    let flags = flags | O_CREAT | O_CLOEXEC
     return try call { unsafe withCString(path) { unsafe Glibc.open($0, flags, 0o600) } }
   }
 

@@ -86,7 +86,7 @@ extension SourceTreeBuilder {
     guard let peek = probe(own, label) else { return }
     own.probe = peek
     own.lineNumbers = LineNumbers(ofCopies: file.lineNumbers.ofCopies)
-    guard peek.content == .server || peek.content == .client || known.contains(own.groupKey) else {
+    guard peek.content.isLog || known.contains(own.groupKey) else {
       tree.skipped.append(SkippedFile(node: node, file: own, reason: .noLog))
       return
     }
@@ -107,11 +107,10 @@ extension SourceTreeBuilder {
     let identity = file.status.identity
     let written = written(by: label.name, in: identity)
     if let known = seenLabels[identity]?[label.name], file.status.size >= known.size {
-      let isRecognised = known.probe.content == .server || known.probe.content == .client
       let isDue =
         isLast
         ? file.status.size > known.size : written > known.written && written / 2 >= known.written
-      if isRecognised || !isDue { return known.probe }
+      if known.probe.content.isLog || !isDue { return known.probe }
     }
     guard let descriptor = try? OpenFile(file.path),
       let peek = try? FileProbe(descriptor, file.readOptions)

@@ -264,9 +264,11 @@ struct SourceTreeBuilder: Sendable {
       }
       if peek.rewritten > 0 { fitting.insert(index) }
     }
+    var reading = SourceTreeBuilder.readOptions(of: name, layouts)
+    reading.isUndated = peek.isUndated
     return DiscoveredFile(
       path: path, shown: path.text, name: LogFileName(path), status: status, probe: peek,
-      readOptions: readOptions(of: name, peek), archive: archive(around: path))
+      readOptions: reading, archive: archive(around: path))
   }
 
   private func archive(around path: Path) -> Path? {
@@ -274,20 +276,15 @@ struct SourceTreeBuilder: Sendable {
     return Self.ancestors(path).last(where: archives.contains)
   }
 
-  private func readOptions(of path: Path, _ peek: FileProbe) -> ReadOptions {
-    var reading = SourceTreeBuilder.readOptions(of: path, layouts)
-    reading.isUndated = peek.isUndated
-    return reading
-  }
-
   mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe? {
     present.insert(status.identity)
     // In a batch run, a temporary file may have the inode of one that was deleted.
     let isTemporary = normalizer != nil && path.temporaryFile != nil
     if !isTemporary, let known = seen[status.identity] {
-      let isRecognised = known.peek.content == .server || known.peek.content == .client
       let isSame = known.status.size == status.size && known.status.modified == status.modified
-      if isSame || isRecognised && status.size >= known.status.size { return known.peek }
+      if isSame || known.peek.content.isLog && status.size >= known.status.size {
+        return known.peek
+      }
     }
     do throws(SystemError) {
       var reading = SourceTreeBuilder.readOptions(of: name, layouts)
