@@ -26,8 +26,6 @@ final class StateDirectory {
       // An unwritable directory is reported later, when the first finding is saved.
       if error.number == EWOULDBLOCK { throw UsageError(RunWords.stateInUse(directory: directory)) }
     }
-    // Remove the memory snapshot that an earlier release stored here.
-    _ = unsafe unlink(Path(directory).appending(Path("nacoscope.resume")).text)
     file.read(or: RunWords.findingsRepeated) {
       sections = $0
     }

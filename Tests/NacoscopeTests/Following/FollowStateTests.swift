@@ -105,14 +105,13 @@ struct FollowStateTests {
     }
   }
 
-  @Test("an earlier release's memory snapshot is ignored and removed")
+  @Test("an earlier release's memory snapshot is ignored")
   func formerMemory() throws {
     try ScratchDirectory.with { folder in
       let memory = folder.appendingPathComponent("nacoscope.resume")
       try Data("nacoscope resume\n".utf8).write(to: memory)
       let answer = try ToolRunner.run(Self.words + ["--state", folder.path])
       #expect(!findingLines(answer).isEmpty && answer.err.isEmpty, "\(answer.err)")
-      #expect(!FileManager.default.fileExists(atPath: memory.path))
     }
   }
 
