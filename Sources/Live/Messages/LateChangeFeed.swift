@@ -5,10 +5,12 @@ import Primitives
 /// Decides which late changes get a line: once when a node still lacks one, and once when it arrives.
 package struct LateChangeFeed {
   /// The late changes that got no line of their own during a storm.
-  package struct Folded {
+  package struct Folded: FoldedLines {
     package var interval = Facts.Interval()
     package var count = 0
     package var longestMs: Int64 = 0
+
+    var content: FollowMessage.Content { .foldedLateChanges(self) }
   }
 
   /// What stays the same when later lines identify a change better.
@@ -41,16 +43,14 @@ package struct LateChangeFeed {
   mutating func lines(for diagnosis: Diagnosis, at moment: FollowMoment) -> [OperationFeed.Line] {
     var lines: [OperationFeed.Line] = []
     for delay in takeNew(from: diagnosis, at: moment).sorted(on: \.end, by: <) {
-      lines += flush(at: delay.end)
-      let isAllowed = allowance.take(at: delay.end) { earlier in
-        var counts = earlier ?? Folded()
+      lines += allowance.flush(at: delay.end)
+      let isAllowed = allowance.take(at: delay.end) { counts in
         counts.count += 1
         counts.longestMs = max(counts.longestMs, delay.milliseconds)
-        return counts
       }
       if isAllowed { lines.append((.lateChange(delay), delay.end)) }
     }
-    return lines + flush(at: moment.clock ?? .max)
+    return lines + allowance.flush(at: moment.clock ?? .max)
   }
 
   private mutating func takeNew(from diagnosis: Diagnosis, at moment: FollowMoment) -> [SyncDelays
@@ -83,10 +83,4 @@ package struct LateChangeFeed {
     return new
   }
 
-  private mutating func flush(at time: Int64) -> [OperationFeed.Line] {
-    guard let (folded, interval) = allowance.flush(at: time) else { return [] }
-    var counts = folded
-    counts.interval = interval
-    return [(.foldedLateChanges(counts), interval.end)]
-  }
 }

@@ -5,7 +5,7 @@ import Primitives
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
 package struct OperationFeed {
   /// Counts of the operations that got no line of their own during a storm.
-  package struct Folded {
+  package struct Folded: FoldedLines {
     package var interval = Facts.Interval()
     package var count = 0
     package var waiting = 0
@@ -13,14 +13,7 @@ package struct OperationFeed {
     /// True if all went well.
     package var isRoutine = true
 
-    fileprivate func counting(_ progress: OperationProgress, hasTrouble: Bool) -> Self {
-      var counts = self
-      counts.count += 1
-      counts.isRoutine = !hasTrouble
-      if progress.isWaiting { counts.waiting += 1 }
-      if progress.hasGoneWrong { counts.failed += 1 }
-      return counts
-    }
+    var content: FollowMessage.Content { .foldedOperations(self) }
   }
 
   typealias Line = (content: FollowMessage.Content, at: Int64)
@@ -63,12 +56,14 @@ package struct OperationFeed {
       if before != nil, isOld { continue }
       lines += flush(at: at)
       let hasTrouble = before != nil || progress.isWaiting || progress.hasGoneWrong
-      func counted(_ earlier: Folded?) -> Folded {
-        (earlier ?? Folded()).counting(progress, hasTrouble: hasTrouble)
+      func add(to counts: inout Folded) {
+        counts.count += 1
+        counts.isRoutine = !hasTrouble
+        if progress.isWaiting { counts.waiting += 1 }
+        if progress.hasGoneWrong { counts.failed += 1 }
       }
       let isAllowed =
-        hasTrouble
-        ? troubled.take(at: at, orCount: counted) : routine.take(at: at, orCount: counted)
+        hasTrouble ? troubled.take(at: at, orCount: add) : routine.take(at: at, orCount: add)
       if isAllowed { lines.append((.operation(progress), at)) }
     }
     lines += flush(at: moment.clock ?? .max)
@@ -125,11 +120,7 @@ package struct OperationFeed {
   }
 
   private mutating func flush(at time: Int64) -> [Line] {
-    [troubled.flush(at: time), routine.flush(at: time)].compactMap(\.self).map { counts, interval in
-      var counts = counts
-      counts.interval = interval
-      return (.foldedOperations(counts), interval.end)
-    }
+    troubled.flush(at: time) + routine.flush(at: time)
   }
 }
 
