@@ -96,15 +96,10 @@ package struct Explainer: ~Copyable {
   private mutating func feed(_ bytes: [UInt8], _ body: (Explanation) -> Void) {
     var from = 0
     while from < bytes.count {
-      let offset = fedBytes
-      let count = unsafe framer.fill { (free) -> Int in
-        let count = min(free.count, bytes.count - from)
-        unsafe free.copyBytes(from: bytes[from..<(from + count)])
-        return count
-      }
+      let count = framer.load(bytes[from...])
+      framer.cut(file: 0, offset: fedBytes, endsFile: false)
       from += count
       fedBytes += Int64(count)
-      framer.cut(file: 0, offset: offset, endsFile: false)
       explain(body)
     }
   }
@@ -218,5 +213,17 @@ struct TruncatedLineMatcher {
     _ line: [UInt8], _ index: PatternIndex, _ matcher: inout PatternMatcher
   ) -> Bool {
     matcher.matches(index, record: ByteRange(0, line.count), in: line.span)
+  }
+}
+
+extension RecordFramer {
+  /// Calls `fill` with as many of the bytes as one read holds, and returns their count.
+  @discardableResult
+  package mutating func load(_ bytes: ArraySlice<UInt8>) -> Int {
+    unsafe fill { (free) -> Int in
+      let part = bytes.prefix(free.count)
+      unsafe free.copyBytes(from: part)
+      return part.count
+    }
   }
 }

@@ -90,10 +90,7 @@ enum PrintedForm {
     return found
   }
 
-  private static func isInWord(_ byte: UInt8) -> Bool {
-    let character = Character(Unicode.Scalar(byte))
-    return character.isASCII && (character.isLetter || character.isNumber)
-  }
+  private static func isInWord(_ byte: UInt8) -> Bool { byte.isLetter || byte.isDigit }
 
   private static func instance(json: String) -> [PrintedForm] {
     var members: [String: String] = [:]

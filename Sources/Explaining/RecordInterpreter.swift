@@ -109,10 +109,7 @@ final class RecordInterpreter {
   private static func piece(_ line: [UInt8]) -> OwnedRecord? {
     var framer = RecordFramer(
       source: SourceID(0), readSize: line.count + 1, longest: max(1, line.count))
-    let count = unsafe framer.fill { (free) -> Int in
-      unsafe free.copyBytes(from: line)
-      return line.count
-    }
+    let count = framer.load(line[...])
     framer.cut(file: 0, offset: 0, endsFile: true)
     guard count > 0, let record = framer.batch.records.first else { return nil }
     let bytes = Array(framer.batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)])

@@ -126,8 +126,7 @@ package struct BatchRun {
         analyzer.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
         analyzer.clusterState.logBreaks.expect(stream.missingFiles, in: id)
         let run = SourceProcessor(
-          id: id, node: nodeID, kind: kind, plan: self.patterns, readSize: plan.readSize,
-          redacts: plan.redacts, findsDamage: plan.status?.scrutiny == .everything,
+          id: id, node: nodeID, kind: kind, plan: self.patterns, options: plan,
           isUserExcerpt: stream.isUserExcerpt && kind != .jvm)
         run.isOnlyLog = logs.joined().allSatisfy { $0.kind == .jvm }
         run.reader.clock = ClockChangeCorrector(log.steps)

@@ -74,8 +74,7 @@ struct TimelineSetup {
       guard let bytes = try? TextFileReader.bytes(of: file, SmallFile.maxBytes) else { continue }
       let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
       let members = lines.compactMap { line -> String? in
-        var text = line.prefix { $0 != "#" && $0 != "?" && $0 != " " }
-        while text.last == "\r" { text.removeLast() }
+        let text = line.prefix { $0 != "#" && $0 != "?" && $0 != " " }
         guard !text.isEmpty else { return nil }
         return text.contains(":") ? String(text) : "\(text):8848"
       }

@@ -273,20 +273,18 @@ struct FirstPassResult {
     func zone(_ node: NodeID) -> Int64 {
       Int64(timeline.zones(of: node).last?.minutes ?? 0) * 60_000
     }
-    let own = sources.filter { $0.run.node == since.node }.compactMap {
-      timeline.newest(of: $0.run.id)
+    func lastTimestamp(of node: NodeID) -> Int64? {
+      sources.filter { $0.run.node == node }.compactMap { timeline.newest(of: $0.run.id) }.max()
     }
     let ends = clusterState.servers.filter { $0 != since.node }.compactMap { node -> Instant? in
       guard conclusions.cutoff != nil else { return clusterState.state(of: node).lastSeen }
       // The cluster state has not seen the end of the logs.
-      let newest = sources.filter { $0.run.node == node }.compactMap {
-        timeline.newest(of: $0.run.id)
-      }
-      guard let end = newest.max(), end != Record.noTimestamp, let ahead = conclusions.ahead(node)
+      guard let end = lastTimestamp(of: node), end != Record.noTimestamp,
+        let ahead = conclusions.ahead(node)
       else { return nil }
       return Instant(end - ahead.zone - ahead.clock)
     }
-    guard let newest = own.max(), let others = ends.max() else { return nil }
+    guard let newest = lastTimestamp(of: since.node), let others = ends.max() else { return nil }
     let pause = until.written - since.written
     let lead = newest - zone(since.node) - (since.written - since.at) - others.milliseconds
     guard lead > maxEndGapMs, abs(lead - pause) <= maxEndGapMs else { return nil }

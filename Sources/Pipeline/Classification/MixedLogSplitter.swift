@@ -1,4 +1,5 @@
 import Analysis
+import Explaining
 import Input
 import Primitives
 
@@ -82,10 +83,7 @@ struct MixedLogSplitter: ~Copyable {
     if isMixed || read < MixedLogSplitter.reach { return isMixed }
     guard let end = stream.files.last?.lastBytes() else { return false }
     var framer = RecordFramer(source: SourceID(0), readSize: end.count)
-    _ = unsafe framer.fill { (free) -> Int in
-      unsafe free.copyBytes(from: end)
-      return end.count
-    }
+    framer.load(end[...])
     framer.cut(file: 0, offset: 0, endsFile: true)
     // Skip the first record, which may be truncated.
     for record in framer.batch.records.dropFirst() {

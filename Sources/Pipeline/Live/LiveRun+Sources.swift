@@ -103,11 +103,7 @@ extension LiveRun {
   }
 
   func processor(_ id: SourceID, node: NodeID, kind: LogKind) -> SourceProcessor {
-    SourceProcessor(
-      id: id, node: node, kind: kind, plan: patterns, readSize: plan.readSize,
-      redacts: plan.redacts,
-      findsDamage: plan.status?.scrutiny == .everything
-    )
+    SourceProcessor(id: id, node: node, kind: kind, plan: patterns, options: plan)
   }
 
   mutating func start(_ index: Int) {

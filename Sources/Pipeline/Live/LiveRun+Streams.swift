@@ -1,4 +1,5 @@
 import Analysis
+import Explaining
 import Input
 import Primitives
 
@@ -59,10 +60,7 @@ final class StreamLineClassifier {
 
   /// Returns the server log whose patterns match the line, preferring `previous`, or `unknown`.
   func log(of line: ArraySlice<UInt8>, after previous: LogKind) -> LogKind {
-    _ = unsafe framer.fill { (free) -> Int in
-      unsafe free.copyBytes(from: line.prefix(free.count))
-      return min(line.count, free.count)
-    }
+    framer.load(line)
     framer.cut(file: 0, offset: 0, endsFile: true)
     guard let record = framer.batch.records.first else { return .unknown }
     let buffer = framer.batch.buffer

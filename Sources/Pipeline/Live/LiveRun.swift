@@ -322,7 +322,7 @@ package struct LiveRun: ~Copyable {
 
   /// Reads every grown source to its current end, the most lagging one first, to keep few events buffered.
   private mutating func readAll(_ moment: PollTime, _ isPressed: () -> Bool) {
-    while let index = unread.min(by: { (newestTimestamp($0), $0) < (newestTimestamp($1), $1) }),
+    while let index = unread.min(by: { (sources[$0].newest, $0) < (sources[$1].newest, $1) }),
       !isPressed()
     {
       let source = sources[index]
@@ -398,8 +398,6 @@ package struct LiveRun: ~Copyable {
     }
       ?? Int64.max
   }
-
-  private func newestTimestamp(_ index: Int) -> Int64 { sources[index].newest }
 
   mutating func deliver(_ index: Int) {
     let run = sources[index].run

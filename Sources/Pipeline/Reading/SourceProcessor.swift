@@ -47,18 +47,18 @@ final class SourceProcessor {
 
   /// Creates both processing stages of a source; `isUserExcerpt` marks a short input that the user named or pasted.
   init(
-    id: SourceID, node: NodeID, kind: LogKind, plan: ExtractionPlan, readSize: Int, redacts: Bool,
-    findsDamage: Bool, isUserExcerpt: Bool = false
+    id: SourceID, node: NodeID, kind: LogKind, plan: ExtractionPlan, options: RunOptions,
+    isUserExcerpt: Bool = false
   ) {
-    damage = findsDamage ? DamageCheck() : nil
+    damage = options.status?.scrutiny == .everything ? DamageCheck() : nil
     self.id = id
     self.node = node
     self.kind = kind
     self.plan = plan
     self.isUserExcerpt = isUserExcerpt
-    shapes = UnmatchedLineCounter(redacts: redacts)
+    shapes = UnmatchedLineCounter(redacts: options.redacts)
     reader = SourceReader(
-      id: id, kind: kind, plan: plan, readSize: readSize, isUserExcerpt: isUserExcerpt)
+      id: id, kind: kind, plan: plan, readSize: options.readSize, isUserExcerpt: isUserExcerpt)
     extractor = EventExtractor(plan: plan, kind: kind, node: node)
   }
 

@@ -9,7 +9,7 @@ extension FactsCollector {
   func skippedFiles() -> [(row: Facts.SkippedInput, errors: [InputError])] {
     var made = skipped.filter { $0.reason != .ownOutput }.map { count($0) }
     for source in sources where !source.isLog {
-      made += source.files.enumerated().map { index, file in row(source, index, file) }
+      made += source.files.enumerated().map { index, file in (row(source, index, file), []) }
     }
     // A path that is named twice is one file.
     for duplicate in duplicates where duplicate.path != duplicate.original {
@@ -86,9 +86,7 @@ extension FactsCollector {
   }
 
   /// Returns the report's skipped-file entry for a file that was read but is not a Nacos server log.
-  private func row(
-    _ source: Source, _ index: Int, _ file: DiscoveredFile
-  ) -> (row: Facts.SkippedInput, errors: [InputError]) {
+  private func row(_ source: Source, _ index: Int, _ file: DiscoveredFile) -> Facts.SkippedInput {
     var one = Facts.SkippedInput()
     one.node = name(of: source.run.node)
     one.file = InputText(file.shown)
@@ -96,14 +94,14 @@ extension FactsCollector {
     let counts = source.run.coverage.files.first { Int($0.file) == index }?.counts
     one.bytes = counts?.bytes ?? 0
     one.lines = counts?.lines ?? 0
-    guard one.reason == .unrecognised, !file.isStandardInput else { return (one, []) }
+    guard one.reason == .unrecognised, !file.isStandardInput else { return one }
     if countsSkipped {
       let statistics = SkippedFileStatistics(file, redacts: plan.redacts)
       (one.shape, one.errorLines) = (statistics.shape, statistics.errorLines.count)
     } else {
       one.errorLines = recentErrorLines(in: file)
     }
-    return (one, [])
+    return one
   }
 
   /// Counts the error lines at the end of a file, which is cheap enough for every live report.
