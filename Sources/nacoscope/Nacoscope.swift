@@ -238,8 +238,6 @@ struct FollowSession {
   ///
   /// Call this at least once a second.
   var shouldStop: () -> Bool
-  /// Returns true once for each request to reload the patterns.
-  var shouldReload: () -> Bool = { false }
   /// Receives a report before its changes are printed, for its time zone and summaries, and nil afterwards.
   var setReport: (Diagnosis?) -> Void = { _ in }
   /// Alerts the receivers that a connection is lost or, if the finding is healed, back.

@@ -22,13 +22,12 @@ class PipelineEngine: AnalysisEngine {
   {
     let patterns = try load(options)
     var plan = try plan(options, processEnvironment, patterns)
-    guard options.readsStandardInput else {
-      return AddressMask(logs: plan.oldestLines(patterns.plan))
+    if options.readsStandardInput {
+      do throws(InputError) { plan.input.copy = try SpooledInput.spoolAll(plan.input) } catch {
+        throw UsageError(RefusalWords.mask(source: error.source, reason: error.words))
+      }
+      options.inputCopy = plan.input.copy
     }
-    do throws(InputError) { plan.input.copy = try SpooledInput.spoolAll(plan.input) } catch {
-      throw UsageError(RefusalWords.mask(source: error.source, reason: error.words))
-    }
-    options.inputCopy = plan.input.copy
     return AddressMask(logs: plan.oldestLines(patterns.plan))
   }
 
@@ -86,7 +85,7 @@ class PipelineEngine: AnalysisEngine {
     var loop = try FollowLoop(plan, patterns.plan, options, session)
     while !loop.isOver {
       loop.step()
-      if session.shouldReload() {
+      if session.processEnvironment.reloads() {
         reload(&loop, options, session)
         loop.requestReport()
       }

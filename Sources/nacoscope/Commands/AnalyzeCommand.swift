@@ -145,7 +145,7 @@ enum FollowCommand {
         _ = writing.write(Diagnosis(report), toStandardOutput: false, isKept: true)
       },
       shouldStop: { processEnvironment.signal() != 0 || output.endsRun },
-      shouldReload: processEnvironment.reloads, setReport: { writing.rendering.setReport($0) },
+      setReport: { writing.rendering.setReport($0) },
       alertConnection: { alarm?.enqueue(connection: $0, $1, writing.rendering) },
       dates: dates, alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {

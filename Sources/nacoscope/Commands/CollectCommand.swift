@@ -40,9 +40,7 @@ enum CollectCommand {
           throw OutputError(path: file.path, number: error.number)
         }
       }
-      if options.verbosity != .quiet {
-        processEnvironment.announce(file, isLinked: options.colours)
-      }
+      processEnvironment.announce(file, options)
       if registry != nil { say(APIWords.collected(file: LogArchiveWriter.registry)) }
       if options.pods != nil { say(FetchWords.podsCollected(file: LogArchiveWriter.pods)) }
       if hasLogs {

@@ -35,9 +35,7 @@ enum EventsCommand {
     let isWritten = writing.finish(outcome)
     AnalyzeCommand.printInputProblems(outcome.report, options, processEnvironment)
     if options.verbosity != .quiet {
-      if isWritten, let file = events.file {
-        processEnvironment.announce(file, isLinked: options.colours)
-      }
+      if isWritten, let file = events.file { processEnvironment.announce(file, options) }
       if count == 0 { printActiveFilters(options, events, processEnvironment) }
       printRoutineCounts(outcome, processEnvironment)
     }

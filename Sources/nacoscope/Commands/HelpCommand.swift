@@ -41,18 +41,14 @@ enum HelpCommand {
   ) throws(UsageError) -> ExitStatus {
     let (table, language) = (ReportFormat.table, processEnvironment.language)
     let width = processEnvironment.width ?? 80
-    if words.isEmpty {
-      processEnvironment.printOutput(
-        isShort
-          ? table.shortHelp(in: language, width: width) : table.overview(in: language, width: width)
-      )
-      return .finished
-    }
-    if words == ["all"] {
-      processEnvironment.printOutput(table.help(in: language, width: width))
-      return .finished
-    }
-    guard let text = table.help(of: words, isShort: isShort, in: language, width: width) else {
+    let text: String? =
+      switch words {
+      case [] where isShort: table.shortHelp(in: language, width: width)
+      case []: table.overview(in: language, width: width)
+      case ["all"]: table.help(in: language, width: width)
+      default: table.help(of: words, isShort: isShort, in: language, width: width)
+      }
+    guard let text else {
       let name = words.joined(separator: " ")
       throw UsageError(
         RunWords.noCommand(name: name),
@@ -130,13 +126,7 @@ enum CompletionNames {
         Completion.Candidate($0, source.location)
       }
     }
-    return found.filter { isPlain($0.word) }
-  }
-
-  /// True if the word needs no quoting.
-  ///
-  /// A shell may execute other completions.
-  private static func isPlain(_ word: String) -> Bool {
-    word.utf8.allSatisfy { $0 >= 0x80 || $0.isKeyCharacter }
+    // A shell may execute a completion that needs quoting.
+    return found.filter { $0.word.utf8.allSatisfy { $0 >= 0x80 || $0.isKeyCharacter } }
   }
 }

@@ -11,7 +11,7 @@ enum VerifyCommand {
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     guard let path = options.reports.first,
-      let report = ReportFile.read(path, options, processEnvironment)
+      let report = ReportFile.read(path, processEnvironment)
     else { return .incomplete }
     if let root = options.root, !processEnvironment.exists(root) {
       throw UsageError(RunWords.noRoot(root: root))
@@ -31,7 +31,7 @@ enum VerifyCommand {
 /// `nacoscope diff OLD NEW`: compares two reports to show which problems are new or resolved.
 enum DiffCommand {
   static func run(_ options: Options, _ processEnvironment: ProcessEnvironment) -> ExitStatus {
-    let reports = options.reports.compactMap { ReportFile.read($0, options, processEnvironment) }
+    let reports = options.reports.compactMap { ReportFile.read($0, processEnvironment) }
     guard reports.count == 2 else { return .incomplete }
     let comparison = ReportComparison(
       reports[0].facts, reports[1].facts, level: options.failOn ?? .warning)
@@ -53,9 +53,7 @@ enum ReportFile {
 
   /// Reads a report from a file or `-` (stdin); prints an error and returns nil on failure.
   /// - Complexity: O(bytes)
-  static func read(_ path: String, _ options: Options, _ processEnvironment: ProcessEnvironment)
-    -> StoredReport?
-  {
+  static func read(_ path: String, _ processEnvironment: ProcessEnvironment) -> StoredReport? {
     let file = path == "-" ? "/dev/stdin" : path
     do throws(SystemError) {
       let bytes = try TextFileReader.bytes(of: Path(file), maxBytes)

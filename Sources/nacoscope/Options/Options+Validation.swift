@@ -127,7 +127,7 @@ extension Options {
     if parsed.command.words.first == "events" {
       events = try EventOptions(parsed, sources: sources)
     } else if parsed.command.name == "collect" {
-      try readArchive(parsed.all("output"))
+      try readArchive(paths)
     } else if parsed.command.name == "status" {
       status = try StatusOptions(parsed, about: about)
       try readStatusOutputs(paths, word)
@@ -135,9 +135,8 @@ extension Options {
       question = asked
       (showsAll, outputsAreNamed) = (parsed.isOn("all"), !paths.isEmpty)
       outputs = try asked.outputs(paths)
-      try Options.checkTargets(files, sources)
     } else if !reports.isEmpty {
-      try readReviewOutputs(parsed.all("output"), word)
+      try readReviewOutputs(paths, word)
       // As with `grep -q`, the exit status is the answer.
       if parsed.command.name == "diff", parsed.isOn("quiet"), word == nil, !outputsAreNamed {
         outputs = []
@@ -149,10 +148,11 @@ extension Options {
         "--format", word, word == "jsonl" ? RefusalWords.linesOnly : RefusalWords.eventsOnly)
     } else if subject == nil {
       let isShort = format == nil && processEnvironment.outIsTerminal && !hasAppendix
-      try readOutputs(parsed.all("output"), format, onTerminal: isShort ? .brief : .markdown)
+      try readOutputs(paths, format, onTerminal: isShort ? .brief : .markdown)
     } else {
-      try readTableOutputs(parsed.all("output"))
+      try readTableOutputs(paths)
     }
+    try Options.checkTargets(files, sources + reports.map { Source($0, exists: { _ in true }) })
     if let word = parsed.text("fail-on") { failOn = Severity(rawValue: word) }
     if parsed.text("mask") == "addresses" { mask = AddressMask() }
     redacts = !parsed.isOff("redact")
@@ -242,8 +242,6 @@ extension Options {
     }
     if !reports.isEmpty { outputs = outputs.map(\.forReview) }
     if status != nil { outputs = outputs.map(\.forStatus) }
-    let read = sources + reports.map { Source($0, exists: { _ in true }) }
-    try Options.checkTargets(files, read)
   }
 
   /// Determines the outputs of `verify`, `diff` and `fleet`, which support all report formats except brief and metrics.
@@ -277,7 +275,6 @@ extension Options {
       throw UsageError(FetchWords.noArchive)
     }
     outputs = [OutputDestination(path: paths[0], format: .text, kind: .archive)]
-    try Options.checkTargets(files, sources)
   }
 
   /// Determines the outputs of `trace`: plain text, or a code block in a Markdown file.
@@ -291,7 +288,6 @@ extension Options {
       }
       return OutputDestination(path: path == "-" ? nil : path, format: format, kind: .trace)
     }
-    try Options.checkTargets(files, sources)
   }
 
   private mutating func readTime(

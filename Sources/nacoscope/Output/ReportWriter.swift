@@ -72,9 +72,7 @@ struct ReportWriter {
       do throws(OutputError) {
         try file.replace(isRepeated: hasWritten) { render(output, $0) }
         failed[file.path] = nil
-        if !isKept, options.verbosity != .quiet {
-          processEnvironment.announce(file, isLinked: options.colours)
-        }
+        if !isKept { processEnvironment.announce(file, options) }
       } catch {
         if failed[file.path] != error.message { processEnvironment.printError(error.message) }
         failed[file.path] = error.message

@@ -153,10 +153,12 @@ struct ProcessEnvironment: Sendable {
   /// Says on a terminal that a file was written; with `isLinked` a click on its name opens it.
   ///
   /// Source: "Hyperlinks in terminal emulators" (OSC 8).
-  func announce(_ file: OutputFile, isLinked: Bool) {
-    guard errIsTerminal, !file.isSpecial, let bytes = file.size else { return }
+  func announce(_ file: OutputFile, _ options: Options) {
+    guard options.verbosity != .quiet, errIsTerminal, !file.isSpecial, let bytes = file.size else {
+      return
+    }
     var name = ProcessEnvironment.escapeForTerminal(file.path)
-    if isLinked {
+    if options.colours {
       let address = file.target.utf8.map { byte in
         byte.isKeyCharacter || byte == UInt8(ascii: "/")
           ? String(UnicodeScalar(byte)) : "%" + String(0x100 + Int(byte), radix: 16).dropFirst()

@@ -102,7 +102,7 @@ final class MirrorConnection {
   func poll(now: Int64) {
     lastPoll = now
     do throws(RemoteFailure) {
-      if child == nil, now >= due { try connect(now: now) }
+      if child == nil, now >= due { try connect() }
       guard let child else { return }
       let status = child.pollStatus()
       try receive(from: child, now: now)
@@ -123,7 +123,7 @@ final class MirrorConnection {
     } catch { handle(error, now: now) }
   }
 
-  private func connect(now: Int64) throws(RemoteFailure) {
+  private func connect() throws(RemoteFailure) {
     let words = command(remote, mayAsk)
     program = words[0]
     mirror.connect { WallClock.milliseconds / 1_000 }
