@@ -82,5 +82,4 @@ package struct LateChangeFeed {
     }
     return new
   }
-
 }

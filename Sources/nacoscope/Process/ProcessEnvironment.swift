@@ -150,7 +150,7 @@ struct ProcessEnvironment: Sendable {
     return Redactor(options)
   }
 
-  /// Says on a terminal that a file was written; with `isLinked` a click on its name opens it.
+  /// Says on a terminal that a file was written; with colours a click on its name opens it.
   ///
   /// Source: "Hyperlinks in terminal emulators" (OSC 8).
   func announce(_ file: OutputFile, _ options: Options) {
