@@ -130,12 +130,10 @@ package enum ToolOutputKind: CaseIterable, Sendable {
 
   /// Whether the lines start like the short answer: `● 1 thing to check.  3 nodes of Nacos 2.3.2 · …`.
   ///
-  /// `systemctl status` starts with the same symbol. Earlier releases started with the number of nodes.
+  /// `systemctl status` starts with the same symbol.
   private static func isAnswer(_ lines: [ArraySlice<UInt8>]) -> Bool {
     guard let first = lines.first else { return false }
     let nodes = [" node of Nacos", " nodes of Nacos", " 个节点，Nacos"]
-    let rest = first.drop(while: \.isDigit)
-    if rest.startIndex > first.startIndex { return nodes.contains { rest.starts(with: $0.utf8) } }
     let others = [
       " with a Nacos client", " 个 Nacos 客户端应用", "Lines without a time", "未带时间的日志", " file read",
       " files read", " 个文件", ", no logs", "，无日志",
