@@ -84,12 +84,6 @@ extension Facts.Timeline {
     /// When the consumer dropped the instance, or the instance came back; nil if neither happened.
     package var to: Int64?
     package var node: InputText?
-
-    package init(from: Int64, to: Int64?, node: InputText? = nil) {
-      self.from = from
-      self.to = to
-      self.node = node
-    }
   }
 
   /// The maximum number of consumers per instance that the JSON report lists and cites.

@@ -6,15 +6,11 @@ package struct IncidentChapter {
   package struct Detail {
     var maxRows: Int
     var hasChart: Bool
-    var hasReach: Bool
+    var hasReach = true
 
-    package init(
-      maxRows: Int, hasChart: Bool = true, hasReach: Bool = true
-    ) {
+    package init(maxRows: Int, hasChart: Bool = true) {
       self.maxRows = maxRows
       self.hasChart = hasChart
-      self.hasReach = hasReach
-
     }
   }
 

@@ -22,15 +22,13 @@ package struct IncidentSummary {
   package let text: RichText
   /// The paragraph without the step, for outputs that list the tasks right after it.
   let account: RichText
-  /// Ids of the lines that support the summary, the most important first.
-  let evidence: [String]
   /// Ids of the node problems, findings, issues and the operation that the summary describes or explains.
   let coveredIDs: Set<String>
   /// Ids of those that it describes in full.
   let describedIDs: Set<String>
 
   /// The selection for what follows `text` or, without the step, `account`.
-  func selection(withStep: Bool = true) -> StatementSelection {
+  func selection(withStep: Bool) -> StatementSelection {
     var topics = statements.compactMap(\.topic) + coveredIDs.map { .item($0) }
     topics += describedIDs.map { .problem(of: $0) }
     if withStep { topics += coveredIDs.map { .step(for: $0) } }

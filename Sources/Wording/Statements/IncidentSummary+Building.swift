@@ -26,7 +26,6 @@ extension IncidentSummary {
     }
     story = wording.paragraph(said.dropFirst().filter { $0.harmKind == nil })
     step = wording.paragraph(statements.filter { $0.role == .step || $0.quotesTask })
-    evidence = draft.evidence.distinct
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
     var described = incident.findingsOnCalls.map(\.id)
     if incident.kind == .other, let main = incident.mainFinding { described.append(main.id) }

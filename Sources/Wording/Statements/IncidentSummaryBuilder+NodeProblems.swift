@@ -46,11 +46,10 @@ extension IncidentSummaryBuilder {
   private func cause(
     _ main: Facts.NodeProblem, as what: RichText, _ certainty: Certainty, hasEffects: Bool
   ) -> Draft {
-    var draft = Draft(title: title(ofProblem: main), evidence: main.evidence)
+    var draft = Draft(title: title(ofProblem: main))
     lazy var text = statementBuilder.statement(.detail, textOf: main)
     if let error = incident.reason(for: main) {
       let others = similarWording.similarSuffix(error, in: incident.findings)
-      draft.evidence = error.evidence + main.evidence
       if error.isLoggedError {
         draft.add(.cause, cause(error) { $0 + others })
         draft.add(

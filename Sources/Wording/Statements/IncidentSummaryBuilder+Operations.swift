@@ -30,9 +30,8 @@ extension IncidentSummaryBuilder {
     guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
 
     let course = course(of: operation, listings)
-    let evidence = [operation.evidence.first, cause?.evidence.first].compactMap(\.self)
     var draft = Draft(
-      title: say(course.title), evidence: evidence + late.flatMap(\.evidence),
+      title: say(course.title),
       covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
     draft.described = [cause?.id].compactMap(\.self)
     draft.add(.cause, explain(late, by: cause))
@@ -225,7 +224,6 @@ extension IncidentSummaryBuilder {
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     var draft = Draft(
       title: title(of: main, isStillOnline: open != nil),
-      evidence: operation.evidence.prefix(1) + main.evidence,
       covers: alike.map(\.id) + ids(about: operation))
     let asked = dated(request, at: operation.began)
     let result = operationWording.result(of: operation)

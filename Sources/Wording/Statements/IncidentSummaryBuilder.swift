@@ -5,7 +5,6 @@ struct IncidentSummaryBuilder {
   struct Draft {
     var title: RichText
     var statements: [Statement] = []
-    var evidence: [String] = []
     /// Ids of what the statements describe.
     var covers: [String] = []
     /// Ids of the node problem and the failed operation that they describe in full.
@@ -138,7 +137,7 @@ struct IncidentSummaryBuilder {
 
   private func historyOfCalls(_ main: Facts.Finding) -> Draft {
     let alike = ids { $0.kind == main.kind }
-    var draft = Draft(title: failedCallCount, evidence: main.evidence, covers: alike)
+    var draft = Draft(title: failedCallCount, covers: alike)
     draft.add(.cause, main.calls.flatMap(mainCause).map { cause($0.clause, main.verdict) })
     if let calls = main.calls, calls.has(.noInstance),
       let emptied = incident.emptyServices.first(where: { $0.subject.service == calls.service })
@@ -177,7 +176,7 @@ struct IncidentSummaryBuilder {
     let host = words.code(departure.host)
     var draft = Draft(
       title: say(.hostTitle(count: services.count, host: host)),
-      evidence: departure.instances[0].evidence, covers: ids { $0.isEmptyService || $0.isHostLoss })
+      covers: ids { $0.isEmptyService || $0.isHostLoss })
     let what = dated(say(.hostLeft(count: services.count, host: host)), at: departure.at)
     draft.add(.cause, causeOfDeparture(of: host))
     draft.add(.harm, what)
@@ -221,7 +220,7 @@ struct IncidentSummaryBuilder {
     var title: WordingSummary =
       issue.isCertain ? .onlineTitle(what: what) : .maybeOnlineTitle(what: what)
     if issue.isUnnamed { title = .clickTitle }
-    var draft = Draft(title: say(title), evidence: issue.evidence, covers: [issue.id])
+    var draft = Draft(title: say(title), covers: [issue.id])
     let timed = issue.isUnnamed ? WordingSummary.atTime : WordingSummary.sinceTime
     let text = time(issue.since).map { say(timed($0, words.clause(issue.text))) }
     draft.add(.harm, text ?? wording.localized(issue.text))
@@ -232,8 +231,7 @@ struct IncidentSummaryBuilder {
 
   private func finding(_ main: Facts.Finding) -> Draft {
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
-    var draft = Draft(title: wording.localized(main.title), evidence: main.evidence)
-    draft.covers = alike.map(\.id)
+    var draft = Draft(title: wording.localized(main.title), covers: alike.map(\.id))
     draft.statements = opening(of: main, among: alike)
     let text = statementBuilder.sentences(.detail, of: main)
     draft.statements += text.prefix(main.isLoggedError ? 2 : .max)
@@ -285,7 +283,7 @@ struct IncidentSummaryBuilder {
   private func unknownOperation() -> Draft {
     guard let operation = incident.operations.first else { return Draft(title: say(.lateTitle)) }
     let statement = Statement(.harm, OperationWording(wording).describe(operation))
-    return Draft(title: say(.lateTitle), statements: [statement], evidence: operation.evidence)
+    return Draft(title: say(.lateTitle), statements: [statement])
   }
 
   // MARK: phrases
