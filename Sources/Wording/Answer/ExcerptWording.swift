@@ -1,12 +1,9 @@
 import Primitives
 
 /// Words the timeline of a few lines: an entry for each series, then what follows from them together.
-struct ExcerptWording {
+struct ExcerptWording: WordingClient {
   let wording: Wording
   let timeline: ExcerptTimeline
-
-  private var words: Localizer { wording.words }
-  private var facts: Facts { wording.facts }
 
   var entries: [ShortAnswer.Entry] {
     var said: [RichText] = []
@@ -19,7 +16,7 @@ struct ExcerptWording {
       let explanation =
         notes.isEmpty ? [] : [Statement(.explanation, notes.joined(separator: words.gap))]
       return ShortAnswer.Entry(
-        at: series.times.first ?? 0, time: wording.clock.secondIfKnown(series.times.first),
+        at: series.times.first ?? 0, time: clock.secondIfKnown(series.times.first),
         statements: [Statement(.harm, row(series))] + explanation,
         weight: series.effect == .routine ? .ordinary : .context)
     }

@@ -1,13 +1,12 @@
 import Primitives
 
 /// Chooses what the short answer says.
-package struct ShortAnswerBuilder {
+package struct ShortAnswerBuilder: WordingClient {
   package typealias Entry = ShortAnswer.Entry
 
   static let maxNames = Wording.maxNames
 
-  let wording: Wording
-  let facts: Facts
+  package let wording: Wording
   let lead: AnswerLead?
   let incidentLines: [IncidentLine]
   /// What the lead and the incident lines have said already.
@@ -21,8 +20,6 @@ package struct ShortAnswerBuilder {
   var remainingFindings: [Facts.Finding] { remaining.value }
   /// Indices of the operations after which a node kept listing the instance, the longest lag first.
   var lags: [Int] { longestLags.value }
-  var words: Localizer { wording.words }
-  var clock: NodeTimeFormatter { wording.clock }
   var isHistory: Bool { facts.input.isHistory }
   var isApplicationHistory: Bool { facts.input == .history(.applications) }
 
@@ -30,7 +27,6 @@ package struct ShortAnswerBuilder {
     self.wording = wording
     self.lead = lead
     self.incidentLines = incidentLines
-    facts = wording.facts
     var selection = lead?.selection ?? StatementSelection()
     for line in incidentLines {
       selection.insert(line.coveredIDs.map { .item($0) })
@@ -40,7 +36,7 @@ package struct ShortAnswerBuilder {
     remaining = Deferred { [selection] in
       selection.remaining(wording.standaloneFindings).borrowed.filter { !$0.matches(.wrongListing) }
     }
-    let operations = facts.operations
+    let operations = wording.facts.operations
     longestLags = Deferred {
       operations.borrowed.indices { $0.isOverdue }
         .sorted(on: { operations[$0].overdue.longestMs }, by: >)

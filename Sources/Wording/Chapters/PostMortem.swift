@@ -1,7 +1,7 @@
 import Primitives
 
 /// The incident report: a title, a chapter for each incident, and a folded appendix.
-package struct PostMortem {
+package struct PostMortem: WordingClient {
   /// The number of incidents that get a chapter; the others are only rows of the overview.
   private static let maxChapters = 100
   /// The Markdown lines that a report of one incident may have before its appendix, and so any chapter.
@@ -13,11 +13,9 @@ package struct PostMortem {
   /// Keeps the line after the title within the bytes by which `ToolOutputKind` recognises a report.
   private static let maxTitleLength = 300
 
-  private let wording: Wording
+  package let wording: Wording
   package let answer: ShortAnswer
   private let incidents: [Incident]
-  private var words: Localizer { wording.words }
-  private var facts: Facts { wording.facts }
   private var hasSeveralIncidents: Bool { incidents.count > 1 }
 
   package init(_ wording: Wording) {
@@ -164,7 +162,7 @@ package struct PostMortem {
     }
     let weights = changes.map { operation in
       ShortAnswer.Entry(
-        time: operation.began.map(wording.clock.second),
+        time: operation.began.map(clock.second),
         statements: [Statement(.harm, OperationWording(wording).describe(operation))],
         weight: .ordinary, evidence: operation.evidence)
     }

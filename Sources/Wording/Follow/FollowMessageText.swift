@@ -4,11 +4,9 @@ import Primitives
 ///
 ///     07:44:48.945  offline 10.0.15.1:8080 (wall-0): node1 ✓ node2 ✓ node3 waiting
 ///     07:46:25.082  CRITICAL healed at 07:46:24 after 99 s: Port 7848 was closed between … [port-closed, likely]
-struct FollowMessageText {
+struct FollowMessageText: WordingClient {
   private let message: FollowMessage
-  private let wording: Wording
-  private var words: Localizer { wording.words }
-  private var clock: NodeTimeFormatter { wording.clock }
+  let wording: Wording
 
   static let timeWidth = 14
   /// The indent of all lines of a message but the first.

@@ -6,7 +6,7 @@ import Primitives
 ///       17:24:43) [clients-cut, likely]
 ///       24 services empty, 72 instances dropped.
 ///       Next step: test port 9848 from the host of a client (nc -vz).
-struct IncidentMessageText {
+struct IncidentMessageText: WordingClient {
   private static let maxLines = 5
   private static let width = 80
   /// A longer headline would leave no room for both harm and step.
@@ -14,8 +14,7 @@ struct IncidentMessageText {
 
   private let change: IncidentChange
   private let message: FollowMessage
-  private let wording: Wording
-  private var words: Localizer { wording.words }
+  let wording: Wording
 
   private(set) var headline = RichText()
   /// The harm and the step, each as short as it has to be.
@@ -176,9 +175,9 @@ struct IncidentMessageText {
   private var began: RichText { message.earlier(change.began, wording) { .began(time: $0) } }
 
   private var healing: RichText {
-    guard let end = change.healedAt, wording.clock.isKnown(end) else { return RichText() }
+    guard let end = change.healedAt, clock.isKnown(end) else { return RichText() }
     let duration = RoundedDuration(atLeastOneSecond: end - change.began)
-    return words(WordingFollow.healed(duration: duration, time: wording.clock.second(end)))
+    return words(WordingFollow.healed(duration: duration, time: clock.second(end)))
   }
 
   // MARK: harm and step

@@ -1,19 +1,14 @@
 import Primitives
 
 /// A type that words one part of an incident's chapter.
-protocol IncidentPart {
+protocol IncidentPart: WordingClient {
   var incident: Incident { get }
-  var wording: Wording { get }
 
   init(incident: Incident, wording: Wording)
 }
 
 extension IncidentPart {
   init(_ incident: Incident, _ wording: Wording) { self.init(incident: incident, wording: wording) }
-
-  var facts: Facts { wording.facts }
-  var words: Localizer { wording.words }
-  var clock: NodeTimeFormatter { wording.clock }
 }
 
 extension Incident {

@@ -10,10 +10,13 @@ final class ReportIndex: Sendable {
   /// The indices of the certain wrong listings, in time order.
   let wrongListingsByIP: [InputText?: [Int]]
   let wrongListingsByOperation: [String: [Int]]
+  /// The index of each finding that a node problem caused, by id.
+  let consequences: [String: Int]
 
-  /// Builds the indexes; only the findings at the `rated` indices can be an operation's worst.
+  /// Builds the indexes; only the `independentFindings` can be an operation's worst.
   /// - Complexity: O(n) in the listed items and citations
-  init(_ facts: Facts, rated: [Int]) {
+  init(_ facts: Facts) {
+    consequences = facts.consequenceIndices
     let rows = facts.wrongListings
     let certain = rows.borrowed.indices { $0.isCertain }
     wrongListingsByIP = Dictionary(grouping: certain) { rows[$0].subject.ip }
@@ -25,7 +28,7 @@ final class ReportIndex: Sendable {
     let findings = facts.findings
     let cited = Set(findings.borrowed.map { $0.evidence }.joined())
     var worstByID: [String: Int] = [:]
-    for place in rated {
+    for place in facts.independentFindings {
       for id in findings[place].evidence {
         worstByID[id] = Self.worse(place, worstByID[id], in: findings)
       }

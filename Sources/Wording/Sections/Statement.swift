@@ -93,9 +93,3 @@ package struct Statement {
 
   var isEmpty: Bool { if case .ready(let text) = content { text.isEmpty } else { false } }
 }
-
-/// The summaries of the incidents, which several parts of a report need.
-final class StatementCache {
-  /// By `Incident.rank`.
-  var summaries: [Int: IncidentSummary] = [:]
-}

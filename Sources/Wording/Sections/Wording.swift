@@ -13,8 +13,8 @@ package final class Wording {
   package let words: Localizer
   package let clock: NodeTimeFormatter
   package let options: RenderOptions
-  let statementCache = StatementCache()
-  private let consequenceIndices: [String: Int]
+  /// The summaries of the incidents by `Incident.rank`, which several parts of a report need.
+  var summaries: [Int: IncidentSummary] = [:]
   private(set) lazy var standaloneFindings = facts.standaloneFindings
   private(set) lazy var verdict = diagnosis.verdict(on: .history)
   private(set) lazy var syncDelays = SyncDelays(diagnosis)
@@ -30,20 +30,15 @@ package final class Wording {
 
   package convenience init(_ whole: Diagnosis, _ options: RenderOptions) {
     let diagnosis = whole.withoutKnown
-    self.init(
-      diagnosis, of: whole.facts,
-      ReportIndex(diagnosis.facts, rated: diagnosis.facts.independentFindings),
-      consequenceIndices: diagnosis.facts.consequenceIndices, options)
+    self.init(diagnosis, of: whole.facts, ReportIndex(diagnosis.facts), options)
   }
 
   private init(
-    _ diagnosis: Diagnosis, of allFacts: Facts, _ index: ReportIndex,
-    consequenceIndices: [String: Int], _ options: RenderOptions
+    _ diagnosis: Diagnosis, of allFacts: Facts, _ index: ReportIndex, _ options: RenderOptions
   ) {
     self.allFacts = allFacts
     self.diagnosis = diagnosis
     self.index = index
-    self.consequenceIndices = consequenceIndices
     self.options = options
     facts = diagnosis.facts
     clock = NodeTimeFormatter(allFacts)
@@ -55,12 +50,7 @@ package final class Wording {
   func translated(to language: Language) -> Wording {
     var options = options
     options.language = language
-    return with(options)
-  }
-
-  /// The same diagnosis for another output.
-  func with(_ options: RenderOptions) -> Wording {
-    Wording(diagnosis, of: allFacts, index, consequenceIndices: consequenceIndices, options)
+    return Wording(diagnosis, of: allFacts, index, options)
   }
 
   /// The end of the logs, or the last moment before the cluster was shut down.
@@ -82,7 +72,7 @@ package final class Wording {
 
   /// The findings caused by a node problem, worst first.
   func consequences(of problem: Facts.NodeProblem) -> [Facts.Finding] {
-    problem.findings.compactMap { consequenceIndices[$0] }.map { facts.findings[$0] }.worstFirst
+    problem.findings.compactMap { index.consequences[$0] }.map { facts.findings[$0] }.worstFirst
   }
 
   /// The first finding of each kind, with the number of findings of that kind.

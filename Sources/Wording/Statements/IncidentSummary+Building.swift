@@ -3,11 +3,10 @@ import Primitives
 extension IncidentSummary {
   /// Summarises one of the incidents of `wording`, or reuses its summary.
   package init(_ incident: Incident, _ wording: Wording) {
-    let cache = wording.statementCache
     self =
-      incident.rank.flatMap { cache.summaries[$0] }
+      incident.rank.flatMap { wording.summaries[$0] }
       ?? Self(IncidentSummaryBuilder(incident: incident, wording: wording))
-    if let rank = incident.rank { cache.summaries[rank] = self }
+    if let rank = incident.rank { wording.summaries[rank] = self }
   }
 
   init(_ builder: IncidentSummaryBuilder) {

@@ -1,7 +1,7 @@
 import Primitives
 
 /// Chooses the statements of an incident's summary.
-struct IncidentSummaryBuilder {
+struct IncidentSummaryBuilder: WordingClient {
   struct Draft {
     var title: RichText
     var statements: [Statement] = []
@@ -18,8 +18,6 @@ struct IncidentSummaryBuilder {
 
   let incident: Incident
   let wording: Wording
-  var facts: Facts { wording.facts }
-  var words: Localizer { wording.words }
   var harmWording: HarmWording { HarmWording(wording) }
   var dropWording: DropWording { DropWording(wording) }
   var similarWording: SimilarFindingsWording { SimilarFindingsWording(wording) }
@@ -301,10 +299,7 @@ struct IncidentSummaryBuilder {
   }
 
   /// The formatted time, or nil if the lines had none.
-  func time(_ at: Int64?) -> RichText? {
-    guard let at, wording.clock.isKnown(at) else { return nil }
-    return wording.clock.second(at)
-  }
+  func time(_ at: Int64?) -> RichText? { clock.secondIfKnown(at) }
 
   func dated(_ what: RichText, at: Int64?) -> RichText {
     time(at).map { say(.at(time: $0, what: what)) } ?? what

@@ -1,7 +1,7 @@
 package import Primitives
 
 /// The output of `status`: the verdict, the table of instances, and notes on lagging and unknown cells.
-package struct StatusDocument {
+package struct StatusDocument: WordingClient {
   package typealias Cell = ClusterStatus.Cell
   package typealias Column = (title: RichText, cell: (ClusterStatus.Row) -> RichText)
 
@@ -10,8 +10,6 @@ package struct StatusDocument {
   package let status: ClusterStatus
   package let verdict: StatusVerdict
   private let present: Diagnosis.Verdict
-  package var words: Localizer { wording.words }
-  private var facts: Facts { wording.facts }
   private var isDeployCheck: Bool { verdict.expectation != nil }
 
   /// The maximum number of notes of one kind below the table; JSON has all of them.
@@ -92,9 +90,9 @@ package struct StatusDocument {
   }
 
   package var asOf: RichText {
-    guard let at = status.at, wording.clock.isKnown(at) else { return RichText() }
-    let time = RichText(own: String(wording.clock.dateAndTime(at).dropLast(".000".count)))
-    return words(WordingStatusTable.asOf(time: wording.clock.appendingZone(to: time)))
+    guard let at = status.at, clock.isKnown(at) else { return RichText() }
+    let time = RichText(own: String(clock.dateAndTime(at).dropLast(".000".count)))
+    return words(WordingStatusTable.asOf(time: clock.appendingZone(to: time)))
   }
 
   /// Sentences about what the verdict lacks, and about calls that may still arrive.
@@ -103,7 +101,7 @@ package struct StatusDocument {
     caveats += facts.inputProblems.prefix(Self.maxNotes).map {
       wording.asSentence(words.code($0.source) + words.colon + wording.localized($0.message))
     }
-    if let until = verdict.callsUntil, wording.clock.isKnown(until) {
+    if let until = verdict.callsUntil, clock.isKnown(until) {
       caveats.append(words(noteOnCalls(until: until)))
     }
     if verdict.heldSince != nil, status.instances.allSatisfy(\.consumers.isEmpty) {
@@ -114,7 +112,7 @@ package struct StatusDocument {
   }
 
   private func noteOnCalls(until: Int64) -> WordingStatusTable {
-    let roundedUp = wording.clock.second(until + 999)
+    let roundedUp = clock.second(until + 999)
     if let now = status.at, until <= now { return .callsEnded(time: roundedUp) }
     return verdict.isPolled ? .pollsUntil(time: roundedUp) : .callsUntil(time: roundedUp)
   }
@@ -240,7 +238,7 @@ package struct StatusDocument {
     if let node = change.node {
       origin.append(change.via == .console ? .inConsole(node: node) : .onNode(node: node))
     }
-    let what: RichText = "\(wording.clock.second(change.at)) \(words(change.kind))"
+    let what: RichText = "\(clock.second(change.at)) \(words(change.kind))"
     return [what, origin.map { words($0) }.joined(separator: " ")].joined(separator: words.comma)
   }
 
