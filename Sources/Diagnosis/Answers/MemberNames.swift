@@ -64,7 +64,7 @@ struct MemberNames {
     ([node.id] + node.addresses).map(\.unredacted)
   }
 
-  private static func host(_ address: String) -> Substring {
+  static func host(_ address: String) -> Substring {
     address[..<(address.lastIndex(of: ":") ?? address.endIndex)]
   }
 }

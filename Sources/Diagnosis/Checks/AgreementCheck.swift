@@ -38,12 +38,12 @@ package struct AgreementCheck {
     lags = Self.lags(facts, besides: disputed).filter { query.concerns($0.subject, in: status) }
     // The instance at an address that was asked for need not be the one that no line names.
     disagreementCount =
-      disputed.count + lags.count { $0.isCertain && query.selects($0.subject, in: status) }
+      disputed.count + lags.count { $0.isCertain && query.selects($0.subject, on: status.nodes) }
     // All nodes can be wrong in the same way. A request that failed or was undone has its own task.
     wrongListings =
       unacknowledged.wrongListings.filter { row in
         guard !row.isOver, row.isCertain, row.operations.isEmpty || row.mechanism == .oldConnection,
-          query.selects(row.subject, in: status)
+          query.selects(row.subject, on: status.nodes)
         else { return false }
         return !disputed.contains { $0.subject.isSame(as: row.subject) }
       }.byInstance
@@ -117,17 +117,16 @@ package struct AgreementCheck {
 }
 
 extension StatusQuery {
-  /// True if the query asks for the subject, by its address, its service or a node.
-  fileprivate func selects(_ subject: Facts.Subject, in status: ClusterStatus) -> Bool {
+  /// True if the query asks for the subject, by its address, its service or one of these nodes and consumers.
+  func selects(_ subject: Facts.Subject, on writers: [InputText]) -> Bool {
     if let service, !subject.serviceOnly.names.contains(service) { return false }
     guard let what else { return true }
-    return subject.mayHave(address: what) || subject.names.contains(what)
-      || status.nodes.contains(what)
+    return subject.mayHave(address: what) || subject.names.contains(what) || writers.contains(what)
   }
 
   /// True if the query selects the subject, or an instance that it may be.
   fileprivate func concerns(_ subject: Facts.Subject, in status: ClusterStatus) -> Bool {
-    if selects(subject, in: status) { return true }
+    if selects(subject, on: status.nodes) { return true }
     guard subject.ip == nil else { return false }
     return status.instances.contains { $0.subject.listedService == subject.listedService }
   }

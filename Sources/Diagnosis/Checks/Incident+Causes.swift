@@ -15,10 +15,7 @@ extension Incident {
     let lagCause = operations.first?.overdue.compactMap(\.cause).first
     // A cause that is acknowledged in `--known` belongs to no incident.
     if let problem = mainProblem ?? facts.nodeProblems.first(where: { $0.id == lagCause }) {
-      guard let reason = findings.borrowed.first(where: problem.isExplained) else {
-        return .nodeProblem(problem)
-      }
-      return .finding(reason)
+      return reason(for: problem).map(Trigger.finding) ?? .nodeProblem(problem)
     }
     if let malfunction { return .finding(malfunction) }
     if let departure { return .departure(departure) }
@@ -37,6 +34,11 @@ extension Incident {
     }
     let finding = mainFinding ?? findings.borrowed.first { $0.severity > .info }
     return (finding ?? unresolvedIssues.first?.asFinding).map(Trigger.finding)
+  }
+
+  /// The fatal error or wrong setting behind a node problem.
+  package func reason(for problem: Facts.NodeProblem) -> Facts.Finding? {
+    findings.borrowed.first(where: problem.isExplained)
   }
 
   /// True if a fatal error was logged, which explains why a node stopped.

@@ -9,6 +9,11 @@ extension Facts {
     findings = all.sorted(on: { (-$0.severity.rank, $0.interval.start, $0.rule, $0.id) }, by: <)
   }
 
+  /// Counts the elements that a truncated list lacks, if there are any.
+  mutating func recordOmitted(_ count: Int, from list: String) {
+    if count > 0 { omittedCounts[list, default: 0] += count }
+  }
+
   /// Fills in the ports that server logs omit for gRPC clients.
   ///
   /// This runs after ids are derived from subjects, so that an id does not change when a port becomes known.

@@ -53,14 +53,11 @@ extension FactsBuilder {
   func withoutLogs(_ members: [String], readCount: Int) -> [InputText] {
     // Counted, because the logs may not show which address belongs to which node.
     guard !isStandalone, members.count > readCount else { return [] }
-    func host(_ member: String) -> Substring {
-      member[..<(member.lastIndex(of: ":") ?? member.endIndex)]
-    }
     return members.filter { member in
       guard !nodeNames.contains(InputText(member)) else { return false }
       guard let node = clusterState.node(of: member) else { return true }
       // A directory that is named after a host does not stand for all members on that host.
-      return members.count { host($0) == host(member) } > 1
+      return members.count { MemberNames.host($0) == MemberNames.host(member) } > 1
         && !clusterState.nodeNames.addresses(of: node).contains(member)
     }.sorted().map { InputText($0) }
   }

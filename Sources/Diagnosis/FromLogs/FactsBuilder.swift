@@ -127,9 +127,9 @@ package final class FactsBuilder {
     facts.status = statusQuery.map { status($0, table.source) }
     if countsInstances { facts.instanceCounts = instanceCounts(table.source) }
 
-    recordOmitted(omittedHistoryCount, from: "timelines")
-    if comparesNodes { recordOmitted(table.omittedRowCount, from: "wrongListings") }
-    recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
+    facts.recordOmitted(omittedHistoryCount, from: "timelines")
+    if comparesNodes { facts.recordOmitted(table.omittedRowCount, from: "wrongListings") }
+    facts.recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
     facts.fillPorts(from: clusterState.ports)
     facts.setFindings(facts.findings)
 
@@ -226,14 +226,10 @@ package final class FactsBuilder {
     by isBefore: (Key, Key) -> Bool
   ) {
     guard list.count > maxListLength else { return }
-    recordOmitted(list.count - maxListLength, from: name)
+    facts.recordOmitted(list.count - maxListLength, from: name)
     let keys = list.map(key)
     let first = list.indices.sorted { isBefore(keys[$0], keys[$1]) }.prefix(maxListLength)
     list = first.sorted().map { list[$0] }
-  }
-
-  private func recordOmitted(_ count: Int, from list: String) {
-    if count > 0 { facts.omittedCounts[list, default: 0] += count }
   }
 
   // MARK: evidence
@@ -274,7 +270,7 @@ package final class FactsBuilder {
       after: earlierEvidenceCount, examples: examples.sorted { $0.key < $1.key }.map(\.value),
       texts, nodeNames: nodeNames)
     for (place, example) in examples { facts.unmatched[place].example = evidence.id(example.ref) }
-    recordOmitted(evidence.leftOut, from: "evidence")
+    facts.recordOmitted(evidence.leftOut, from: "evidence")
   }
 
   // MARK: causes

@@ -37,8 +37,8 @@ extension Incident {
     kind == .failedCalls ? mainFinding : callFindings.withMostCalls
   }
 
-  var callFindings: [Facts.Finding] { findings.borrowed.filter { $0.isAboutCalls } }
-  var hasCertainTask: Bool { tasks.contains(where: \.isCertain) }
+  package var callFindings: [Facts.Finding] { findings.borrowed.filter { $0.isAboutCalls } }
+  package var hasCertainTask: Bool { tasks.contains(where: \.isCertain) }
 
   /// The severity of its worst finding, before the harm corrects it.
   var findingSeverity: Severity { findings.first?.severity ?? .notice }

@@ -35,14 +35,10 @@ package struct ListReading: Sendable {
   /// True if paging or a filter may have left instances out.
   package let isPartial: Bool
 
-  /// The namespace and the group, unless they are the default.
-  package var otherNamespace: InputText? { service.namespace == "public" ? nil : service.namespace }
-  package var otherGroup: InputText? { service.group == "DEFAULT_GROUP" ? nil : service.group }
-
   /// False if the lists of several nodes show nothing beyond their agreement.
   var isWorthReporting: Bool {
     nodes.count == 1 || callableCount == 0 || !obstacles.isEmpty
-      || otherNamespace != nil || otherGroup != nil
+      || service.ownNamespace != nil || service.ownGroup != nil
   }
 
   /// Reads the lists of one service, given in time order.

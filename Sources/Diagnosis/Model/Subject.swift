@@ -58,6 +58,11 @@ extension Facts.Subject {
     Self(namespace: namespace ?? "public", group: group ?? "DEFAULT_GROUP", service: service)
   }
 
+  // Names and commands leave the defaults out (`InstanceController`, 1.2 to 3.x).
+  package var ownNamespace: InputText? { namespace == "public" ? nil : namespace }
+  package var ownGroup: InputText? { group == "DEFAULT_GROUP" ? nil : group }
+  package var ownCluster: InputText? { cluster == "DEFAULT" ? nil : cluster }
+
   /// True if `text` is the subject's ip or ip:port; one whose port is not logged may have any.
   package func mayHave(address text: InputText) -> Bool {
     ip == text || Self(ip: ip, port: port ?? text.port).address == text

@@ -32,9 +32,7 @@ extension Facts {
       open[index].origin = .rule(details)
     }
     setFindings(findings + open + differences.ended)
-    if differences.omittedCount > 0 {
-      omittedCounts["findings", default: 0] += differences.omittedCount
-    }
+    recordOmitted(differences.omittedCount, from: "findings")
     for finding in open + differences.ended where !finding.matches(.listsDiffer, .differing) {
       for node in finding.nodes.affected {
         var row = WrongListing(finding.subject, on: node, reportedBy: finding)

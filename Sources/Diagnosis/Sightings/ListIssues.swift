@@ -143,9 +143,7 @@ extension Facts {
     let covered = Set(logged.map { [$0.subject.service, $0.subject.address] })
     let new = issues.filter { !covered.contains([$0.subject.service, $0.subject.address]) }
     for issue in new.prefix(Self.maxListIssues) { add(issue) }
-    if new.count > Self.maxListIssues {
-      omittedCounts["open", default: 0] += new.count - Self.maxListIssues
-    }
+    recordOmitted(new.count - Self.maxListIssues, from: "open")
   }
 
   /// A certain difference may instead name the instance of a lag that the logs already show.

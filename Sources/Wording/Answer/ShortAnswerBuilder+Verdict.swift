@@ -84,7 +84,7 @@ extension ShortAnswerBuilder {
       let end = lastEnd(of: wording.incidents.map(\.period))
       return end.map { .overSince(count: count, time: $0) } ?? .over(count: count)
     }
-    let isCertain = open.flatMap(\.tasks).contains(where: \.isCertain)
+    let isCertain = open.contains(where: \.hasCertainTask)
     return switch (isCertain, open.count) {
     case (true, count): .notOver(count: count)
     case (true, _): .someNotOver(count: count, open: open.count)

@@ -37,7 +37,7 @@ package struct IncidentChapter {
   var state: RichText {
     if incident.isKnownToBeOver { return words(WordingReport.over) }
     if incident.awaitsCheck { return words(WordingReport.awaitsCheck) }
-    return words(incident.tasks.contains(where: \.isCertain) ? WordingReport.ongoing : .endUnknown)
+    return words(incident.hasCertainTask ? WordingReport.ongoing : .endUnknown)
   }
 
   /// The line below the title: severity, state, and how long the fault and the wrong lists lasted.

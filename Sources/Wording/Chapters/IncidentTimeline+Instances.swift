@@ -54,7 +54,7 @@ extension IncidentTimeline {
   }
 
   private func message(for operation: Facts.Operation) -> WordingMilestone {
-    let node = operation.entryNode ?? ""
+    let node = operation.firstSeen?.node ?? ""
     var place = WordingMilestone.throughUnknown
     var sender = WordingMilestone.somebody.message
     // A forwarded request shows neither its sender nor the node that received it.
@@ -63,7 +63,7 @@ extension IncidentTimeline {
       if let address = operation.by?.address, !address.isEmpty { sender = address.message }
     }
     let instance = wording.instanceName(operation.subject)
-    if let status = operation.errorStatus {
+    if operation.isRejected, let status = operation.status {
       return switch operation.kind {
       case .offline:
         .failedOffline(instance: instance, place: place, sender: sender, status: status)

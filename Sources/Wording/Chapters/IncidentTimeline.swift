@@ -200,7 +200,7 @@ struct IncidentTimeline: IncidentPart {
   }
 
   private func failedCalls() -> [Milestone] {
-    let findings = incident.findingsOnCalls
+    let findings = incident.callFindings
     let all = incident.failedCalls
     guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
     let consumers = wording.enumeration(all.map(\.consumer))
@@ -303,7 +303,7 @@ struct IncidentTimeline: IncidentPart {
       let first = all.map(\.at).min(), let last = all.map(\.at).max(), let end = facts.span.to,
       end - first >= CivilCalendar.second
     else { return [] }
-    let isOpen = incident.tasks.contains(where: \.isCertain)
+    let isOpen = incident.hasCertainTask
     return milestone(at: max(end, last), .essential, isOpen ? .logsEnd : .logsEndUnknown)
   }
 }

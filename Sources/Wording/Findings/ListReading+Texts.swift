@@ -25,7 +25,7 @@ extension ListReading {
   }
 
   private var scope: WordingList? {
-    switch (otherNamespace, otherGroup) {
+    switch (service.ownNamespace, service.ownGroup) {
     case (let namespace?, let group?): .inBoth(group: group, namespace: namespace)
     case (let namespace?, nil): .inNamespace(namespace: namespace)
     case (nil, let group?): .inGroup(group: group)

@@ -161,13 +161,6 @@ extension Wording {
   }
 }
 
-extension Facts.Subject {
-  // Names and commands leave the defaults out (`InstanceController`, 1.2 to 3.x).
-  var ownNamespace: InputText? { namespace == "public" ? nil : namespace }
-  var ownGroup: InputText? { group == "DEFAULT_GROUP" ? nil : group }
-  var ownCluster: InputText? { cluster == "DEFAULT" ? nil : cluster }
-}
-
 extension SemanticColor {
   /// The tone of a severity; nil where it needs none.
   package init?(_ severity: Severity) {

@@ -85,7 +85,7 @@ struct IncidentImpact: IncidentPart {
     var sentences: [RichText] = []
     let failed = incident.operations.filter(\.isRejected)
     if !failed.isEmpty {
-      let nodes = wording.enumeration(failed.compactMap(\.entryNode))
+      let nodes = wording.enumeration(failed.compactMap(\.firstSeen?.node))
       let time = span(failed.compactMap(\.began))
       sentences.append(say(.requests(count: failed.count, nodes: nodes, time: time)))
     }

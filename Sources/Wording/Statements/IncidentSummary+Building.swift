@@ -26,7 +26,7 @@ extension IncidentSummary {
     story = wording.paragraph(said.dropFirst().filter { $0.harmKind == nil })
     step = wording.paragraph(statements.filter { $0.role == .step || $0.quotesTask })
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
-    var described = incident.findingsOnCalls.map(\.id)
+    var described = incident.callFindings.map(\.id)
     if incident.kind == .other, let main = incident.mainFinding { described.append(main.id) }
 
     if incident.kind == .operation { described += incident.operations.map(\.id) }

@@ -108,7 +108,7 @@ struct IncidentSummaryBuilder: WordingClient {
   /// The number and time of the incident's failed calls, and the causes that the opening sentence does not give.
   func failedCalls() -> [Statement] {
     guard let main = incident.mainCalls?.calls else { return [] }
-    let all = incident.findingsOnCalls
+    let all = incident.callFindings
     var text = failedCallCount
     if incident.occurrences > 1 { text = say(.inOutages(count: incident.occurrences, what: text)) }
     let period = Facts.Interval(around: all.map(\.interval))

@@ -36,9 +36,6 @@ extension ClusterStatus {
 
 extension ClusterStatus.Row {
   fileprivate func matches(_ query: StatusQuery) -> Bool {
-    if let service = query.service, !subject.serviceOnly.names.contains(service) { return false }
-    guard let what = query.what else { return true }
-    return subject.mayHave(address: what) || subject.names.contains(what) || nodes[what] != nil
-      || consumers[what] != nil
+    query.selects(subject, on: Array(nodes.keys) + Array(consumers.keys))
   }
 }

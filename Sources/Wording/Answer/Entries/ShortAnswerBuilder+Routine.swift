@@ -124,7 +124,7 @@ extension ShortAnswerBuilder {
   func entry(_ operation: Facts.Operation, _ weight: Entry.Importance) -> Entry? {
     guard let text = OperationWording(wording).sentence(operation) else { return nil }
     var entry = event(text, at: operation.began, weight: weight, evidence: operation.evidence)
-    entry.isFailedRequest = operation.status ?? 0 >= 400
+    entry.isFailedRequest = operation.isRejected
     return entry
   }
 }
