@@ -138,11 +138,3 @@ package struct StandingRisks {
   /// Worst first, including the findings of `tasks`.
   package var findings: [Facts.Finding] = []
 }
-
-extension Array {
-  /// The elements that meet the condition, or all if none does.
-  fileprivate func preferring(_ isPreferred: (Element) -> Bool) -> Self {
-    let preferred = filter(isPreferred)
-    return preferred.isEmpty ? self : preferred
-  }
-}

@@ -62,7 +62,7 @@ package struct ListReading: Sendable {
     nodes = latest.map(\.node)
     instanceCount = entries.count
     callableCount = callable[0].count
-    obstacles = found.filter(\.obstacle.blocksCalls) + found.filter { !$0.obstacle.blocksCalls }
+    obstacles = found.prioritizing { $0.obstacle.blocksCalls }
     isPartial = latest.allSatisfy(\.isPartial)
   }
 

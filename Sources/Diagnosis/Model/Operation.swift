@@ -81,10 +81,7 @@ extension Facts.Operation {
   package var isOverdue: Bool { deliveries.contains(where: \.isOverdue) }
 
   /// The deliveries to the nodes that certainly did so or, if none did, to those that may have.
-  package var overdue: [Facts.Delivery] {
-    let certain = deliveries.filter(\.isCertainlyOverdue)
-    return certain.isEmpty ? deliveries.filter(\.isOverdue) : certain
-  }
+  package var overdue: [Facts.Delivery] { deliveries.filter(\.isOverdue).preferring(\.isCertain) }
 
   /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
   package func inferredNodes(in facts: Facts) -> [InputText] {

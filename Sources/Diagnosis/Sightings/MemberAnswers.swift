@@ -91,9 +91,7 @@ struct MemberAnswers {
     for service in registry.services {
       for address in registry.addresses(of: service)
       where !seen.contains(Instance(service: service, address: address)) {
-        var row = ClusterStatus.Row()
-        row.subject = service.subject(at: address)
-        rows.append(row)
+        rows.append(ClusterStatus.Row(subject: service.subject(at: address)))
       }
     }
     return rows

@@ -118,9 +118,7 @@ struct InstanceLives: SectionBuilder {
     where finding.isEmptyService && finding.subject.serviceOnly == service {
       let period = Facts.Interval(
         from: finding.lastEmptiedAt, to: finding.isOngoing ? nil : finding.interval.to)
-      let isKnown = empty.contains { _, other in
-        other.lowerBound < period.upperBound && period.lowerBound < other.upperBound
-      }
+      let isKnown = empty.contains { $0.period.reaches(into: period) }
       if !isKnown { empty += finding.nodes.affected.map { ($0, period) } }
     }
     let total = WordingHarm.service(
@@ -151,9 +149,9 @@ struct InstanceLives: SectionBuilder {
     guard let status = facts.status, facts.operations.isEmpty else { return [] }
     let named = facts.subjects(named: name)
     let rows = status.instances.filter { !$0.nodes.isEmpty && named.contains($0.subject) }
-    let lines = rows.prefix(maxNames).map { presentState(of: $0, in: status) }
-    guard lines.count < rows.count else { return lines }
-    return lines + [words(WordingStatusTable.moreInstances(count: rows.count - lines.count))]
+    return wording.lines(for: rows, more: WordingStatusTable.moreInstances) {
+      presentState(of: $0, in: status)
+    }
   }
 
   /// A sentence such as "10.0.1.21:8080 (orders): online on all nodes since 07:44:18".

@@ -74,7 +74,7 @@ package struct ShortAnswerBuilder: WordingClient {
     paragraph(wording.asSentence(SimilarFindingsWording(wording).title(ofSimilar: alike)), more)
   }
 
-  func sentence(_ message: Message) -> RichText { wording.asSentence(wording.localized(message)) }
+  func sentence(_ message: Message) -> RichText { wording.localizedSentence(message) }
 
   /// Joins the sentences that there are.
   func paragraph(_ sentences: RichText?...) -> RichText {

@@ -107,7 +107,7 @@ struct FindingsAppendix: SectionBuilder {
   /// The count and time range of similar findings, and a few whose titles differ from the first.
   private func similar(_ alike: [Facts.Finding]) -> [DocumentBlock] {
     guard alike.count > 1 else { return [] }
-    let all = Facts.Interval(around: alike.map(\.interval))
+    let all = alike.wholeInterval
     let total = WordingNote.ofKind(
       count: alike.count, from: wording.moment(all.from), to: wording.moment(all.to))
     let others = alike.grouped(by: \.title).dropFirst().map { $0[0] }

@@ -83,7 +83,7 @@ struct OperationsAppendix: SectionBuilder {
     return deliveries.grouped(by: \.shown.plainText).map { group in
       var nodes = group.map(\.node)
       if nodes.count > NodeProblemGroup.manyNodes {
-        nodes = nodes.filter { involved.contains($0) } + nodes.filter { !involved.contains($0) }
+        nodes = nodes.prioritizing { involved.contains($0) }
       }
       let names = wording.abbreviatedNodes(nodes)
       return (names + words.colon + group[0].shown, group.flatMap(\.lines))

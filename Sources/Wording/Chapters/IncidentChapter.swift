@@ -81,8 +81,7 @@ package struct IncidentChapter {
     let builder = StatementBuilder(wording)
     let statements = builder.statements(of: incident)
     func list(_ role: Statement.Role) -> [DocumentBlock] {
-      let items = builder.items(role, of: statements)
-      return items.isEmpty ? [] : [.list(items)]
+      wording.bulleted(builder.items(role, of: statements))
     }
     let table = ImpactTable(incident, wording).blocks(maxRows: detail.maxRows)
     // Failed calls are the first item of the list, and come before any wrong listing.

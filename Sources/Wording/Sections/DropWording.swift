@@ -25,10 +25,8 @@ struct DropWording: SectionBuilder {
 
   /// When the last of these empty services had an instance again; nil unless all did.
   func refillTime(of findings: [Facts.Finding]) -> RichText? {
-    guard findings.allSatisfy({ $0.isEmptyService && $0.healed == true }),
-      let last = findings.compactMap(\.interval.to).max(), clock.isKnown(last)
-    else { return nil }
-    return clock.second(last)
+    guard findings.allSatisfy({ $0.isEmptyService && $0.healed == true }) else { return nil }
+    return clock.secondIfKnown(findings.compactMap(\.interval.to).max())
   }
 
   /// The statements on the services that are empty, and on the instances that are dropped or did not come back.

@@ -18,11 +18,6 @@ struct ProblemGroupWording: SectionBuilder {
     return title + words(WordingAnswer.again(count: times.count, time: time))
   }
 
-  /// The first few affected nodes, followed by the number of remaining ones.
-  func abbreviatedNames(of problems: NodeProblemGroup) -> RichText {
-    wording.abbreviatedNodes(problems.names)
-  }
-
   /// The advice for a group of node problems.
   func advice(_ problems: NodeProblemGroup) -> [Message] {
     guard problems.isFolded, problems.names.count > 1 else { return problems.first.advice }

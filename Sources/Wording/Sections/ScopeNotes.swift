@@ -46,7 +46,7 @@ package struct ScopeNotes: SectionBuilder {
     let hasOnlyLists = facts.input == .responses || facts.input == .answers
     guard !facts.nodes.isEmpty || hasOnlyLists else { return [] }
     let problems = facts.inputProblems.filter { !$0.isUnreadNode }
-    var sentences = problems.prefix(Wording.maxNames).map { problem -> RichText in
+    return wording.lines(for: problems, more: WordingScope.moreUnread) { problem in
       let reason = wording.localized(problem.message)
       let source = words.code(problem.source)
       let says: WordingScope =
@@ -54,19 +54,13 @@ package struct ScopeNotes: SectionBuilder {
         ? .unusable(reason: reason, source: source) : .unread(reason: reason, source: source)
       return wording.asSentence(words(problem.isFullTable ? .notAnalysed(reason: reason) : says))
     }
-    let more = problems.count - sentences.count
-    if more > 0 { sentences.append(words(WordingScope.moreUnread(count: more))) }
-    return sentences
   }
 
   /// What the first few saved lists show, those with the largest share of uncalled instances first.
   private func listReadings() -> [RichText] {
     let all = facts.listReadings.sorted(
       on: { Double($0.callableCount) / Double(max(1, $0.instanceCount)) }, by: <)
-    var sentences = all.prefix(Wording.maxNames).map { wording.localized($0.text) }
-    let more = all.count - sentences.count
-    if more > 0 { sentences.append(words(WordingList.moreServices(count: more))) }
-    return sentences
+    return wording.lines(for: all, more: WordingList.moreServices) { wording.localized($0.text) }
   }
 
   /// A note that names the skipped logs with the most error lines; empty if none has any.

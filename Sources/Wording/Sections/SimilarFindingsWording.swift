@@ -15,7 +15,7 @@ struct SimilarFindingsWording: SectionBuilder {
 
   /// A note that the errors were intermittent within their time range; empty if they were continuous.
   func pauses(in errors: [Facts.Finding]) -> RichText {
-    let all = Facts.Interval(around: errors.map(\.interval))
+    let all = errors.wholeInterval
     guard all.durationMs > CivilCalendar.minute,
       errors.contains(where: { $0.measured[.episodes] != nil })
     else { return RichText() }

@@ -10,10 +10,9 @@ package struct VerdictNotes: SectionBuilder {
   package func sentences(on gaps: [Facts.Gap]) -> [RichText] {
     if let search = gaps.first(where: \.isSearch) { return [sentence(on: [search])] }
     let others = gaps.filter { $0.kind != .log }
-    let shown = others.prefix(wording.options.showsAll ? .max : Wording.maxNames)
-    var sentences = shown.map { sentence(on: [$0]) }
-    if others.count > shown.count {
-      sentences.append(words(WordingGap.more(count: others.count - shown.count)))
+    let limit = wording.options.showsAll ? Int.max : Wording.maxNames
+    let sentences = wording.lines(for: others, limit: limit, more: WordingGap.more) {
+      sentence(on: [$0])
     }
     let logs = gaps.filter { $0.kind == .log }.grouped { $0.log == .access }
     return sentences + logs.flatMap { $0.grouped(by: \.nodes) }.map(sentence)

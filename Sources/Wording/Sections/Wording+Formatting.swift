@@ -97,11 +97,7 @@ extension Wording {
     return names.isEmpty ? words(WordingCalls.someService) : words(enumeration(names))
   }
 
-  /// Ends a clause with the time of the incident, if the logs have one, and a full stop.
-  func sentence(_ clause: RichText, during incident: Incident) -> RichText {
-    sentence(clause, during: incident.interval, isOver: incident.isOver)
-  }
-
+  /// Ends a clause with its period, if the logs have times, and a full stop.
   func sentence(_ clause: RichText, during interval: Facts.Interval, isOver: Bool) -> RichText {
     asSentence(dated(clause, interval, isOver: isOver))
   }

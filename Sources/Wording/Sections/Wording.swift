@@ -122,14 +122,23 @@ package final class Wording {
     return [.paragraph(text)]
   }
 
+  /// A line for each of the first `limit` items, and one that counts the others.
+  func lines<Item, Note: MessageArgument>(
+    for items: [Item], limit: Int = maxNames, more: (Int) -> Note, line: (Item) -> RichText
+  ) -> [RichText] {
+    let shown = items.prefix(limit).map(line)
+    return items.count > limit ? shown + [words(more(items.count - limit))] : shown
+  }
+
   /// Joins the first `limit` items and appends the number of remaining ones.
   func abbreviatedList(_ phrases: [RichText], _ limit: Int, separator: RichText) -> RichText {
     counting(phrases.count, after: Array(phrases.prefix(limit)), separator: separator)
   }
 
   /// Names the first few items, with commas, and appends the number of remaining ones.
-  func firstFew<Item>(_ items: [Item], name: (Item) -> RichText) -> RichText {
-    counting(items.count, after: items.prefix(Self.maxNames).map(name), separator: words.listComma)
+  func firstFew<Item>(_ items: [Item], limit: Int = maxNames, name: (Item) -> RichText) -> RichText
+  {
+    counting(items.count, after: items.prefix(limit).map(name), separator: words.listComma)
   }
 
   /// The same for a sentence, with words for the remaining ones.

@@ -49,9 +49,7 @@ struct IncidentImpact: IncidentPart {
         guard alike[0].periods.last?.to != nil else {
           return say(.consumersKeep(instance: instance, names: names))
         }
-        let totals = alike.map { consumer in
-          consumer.periods.map { Facts.Interval(from: $0.from, to: $0.to).durationMs }.reduce(0, +)
-        }
+        let totals = alike.map { $0.periods.map(\.span.durationMs).reduce(0, +) }
         let duration = wording.lasting(totals)
         return say(.consumersKept(duration: duration, instance: instance, names: names))
       }
@@ -190,7 +188,7 @@ struct IncidentImpact: IncidentPart {
   /// Silent logs do not prove that nobody was harmed, so this is no all-clear.
   private func unknownImpact() -> RichText {
     if let main = incident.mainFinding, main.isFromAnswers { return wording.localized(main.text) }
-    return wording.sentence(say(.notShown), during: incident)
+    return wording.sentence(say(.notShown), during: incident.interval, isOver: incident.isOver)
   }
 
   // MARK: formatting
@@ -206,8 +204,6 @@ struct IncidentImpact: IncidentPart {
 
   /// Describes the first few elements and counts the rest.
   private func abbreviated<Item>(_ all: [Item], _ describe: (Item) -> RichText) -> RichText {
-    let limit = Wording.maxNames + 1
-    let texts = all.enumerated().map { $0 < limit ? describe($1) : RichText() }
-    return wording.abbreviatedList(texts, limit, separator: words.listComma)
+    wording.firstFew(all, limit: Wording.maxNames + 1, name: describe)
   }
 }

@@ -111,7 +111,7 @@ struct IncidentSummaryBuilder: WordingClient {
     let all = incident.callFindings
     var text = failedCallCount
     if incident.occurrences > 1 { text = say(.inOutages(count: incident.occurrences, what: text)) }
-    let period = Facts.Interval(around: all.map(\.interval))
+    let period = all.wholeInterval
     var sentences = [wording.dated(text, period, isOver: !all.contains(where: \.isOngoing))]
     if let (cause, clause) = mainCause(of: main) {
       let rest = incident.failedCalls.filter { !$0.has(cause) }
@@ -243,7 +243,7 @@ struct IncidentSummaryBuilder: WordingClient {
 
   /// The first sentences on a finding: the cause, and then the harm or who logged it.
   private func opening(of main: Facts.Finding, among alike: [Facts.Finding]) -> [Statement] {
-    let period = Facts.Interval(around: alike.map(\.interval))
+    let period = alike.wholeInterval
     // The title names the node that failed to push, which would be read for the other subscribers too.
     let named =
       main.matches(.pushFailed) ? alike.filter { $0.nodes.affected == main.nodes.affected } : alike

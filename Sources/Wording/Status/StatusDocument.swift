@@ -148,8 +148,7 @@ package struct StatusDocument: WordingClient {
 
   /// The title and the first advice of a risk or a node problem.
   private func warning(title: Message, advice: [Message]) -> RichText {
-    ([title] + advice.prefix(1)).map { wording.asSentence(wording.localized($0)) }
-      .joined(separator: words.gap)
+    ([title] + advice.prefix(1)).map(wording.localizedSentence).joined(separator: words.gap)
   }
 
   private var repairs: [String] { ongoingProblems.compactMap(\.command).map(words.text) }
@@ -312,9 +311,7 @@ package struct StatusDocument: WordingClient {
   }
 
   private func limited(_ notes: [RichText]) -> [RichText] {
-    let rest = notes.count - Self.maxNotes
-    guard rest > 0 else { return notes }
-    return notes.prefix(Self.maxNotes) + [words(WordingStatusTable.moreNotes(count: rest))]
+    wording.lines(for: notes, limit: Self.maxNotes, more: WordingStatusTable.moreNotes) { $0 }
   }
 
   /// Names the consumers that list a disputed instance or, if every node lists it, those that do not.

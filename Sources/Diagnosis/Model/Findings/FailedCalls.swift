@@ -45,7 +45,7 @@ extension Facts {
 
 extension [Facts.Finding] {
   package var callCount: Int { reduce(0) { $0 + $1.failedCallCount } }
-  var withMostCalls: Element? { self.max { $0.failedCallCount < $1.failedCallCount } }
+  package var withMostCalls: Element? { self.max { $0.failedCallCount < $1.failedCallCount } }
 }
 
 extension Facts.Finding {

@@ -18,9 +18,8 @@ extension ShortAnswerBuilder {
   /// One entry for similar failed calls: their total, then the text and advice of the largest case.
   func entry(ofFailedCalls alike: [Facts.Finding]) -> Entry? {
     // A case whose instance is known says more than a larger one.
-    let named = alike.filter { $0.calls?.instance != nil }
-    let candidates = named.isEmpty ? alike : named
-    guard let main = candidates.max(by: { [$0].callCount < [$1].callCount }) else { return nil }
+    let candidates = alike.preferring { $0.calls?.instance != nil }
+    guard let main = candidates.withMostCalls else { return nil }
     let calls = alike.compactMap(\.calls)
     let text = paragraph(
       isTotalInSummary(of: alike, main: main) ? nil : sentence(FailedCallsWording.title(of: calls)),

@@ -93,7 +93,7 @@ extension ShortAnswerBuilder {
   private func describe(_ group: NodeProblemGroup) -> RichText {
     let title = ProblemGroupWording(wording).title(group)
     if group.isFolded, group.names.count != 1 {
-      return title + words.colon + ProblemGroupWording(wording).abbreviatedNames(of: group)
+      return title + words.colon + wording.abbreviatedNodes(group.names)
     }
     guard !group.isFolded, group.all.count > 1 else { return title }
     var times = group.all.map { wording.period($0.interval, isOver: $0.isOver) }

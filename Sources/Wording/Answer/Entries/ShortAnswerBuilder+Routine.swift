@@ -12,7 +12,7 @@ extension ShortAnswerBuilder {
       && !standaloneFindings.contains { $0.severity > .notice }
     let notices = remainingFindings.borrowed.filter { isPlainNotice($0) }
       .filter { isWorthMentioning($0, isAllThereIs: isAllThereIs) }
-    var ordered = notices.filter(isConspicuous) + notices.filter { !isConspicuous($0) }
+    var ordered = notices.prioritizing(isConspicuous)
     var weight = Entry.Importance.ordinary
     if !isHistory {
       // A user who pastes a few lines wants their meaning, even if they are harmless.
