@@ -57,6 +57,18 @@ extension UntimedDetector {
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
 }
 
+/// A detector whose only table is one `EpisodeTracker`.
+protocol EpisodeDetector: Detector {
+  associatedtype Key: Hashable & Sendable
+  associatedtype Note: Sendable
+  var episodes: EpisodeTracker<Key, Note> { get set }
+}
+
+extension EpisodeDetector {
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) { body(&episodes.capacity) }
+  mutating func forget(_ retention: Retention) { episodes.forget(retention) }
+}
+
 /// A reference to a detector of any type, which avoids the uniqueness checks of each change to an `any Detector`.
 protocol AnyDetectorBox: AnyObject {
   var detector: any Detector { get }

@@ -18,11 +18,11 @@ private enum ClientLibrary: Int64 {
 }
 
 /// Detects `empty-list-ignored`: one finding for each instance that consumers keep, or else for the service.
-struct IgnoredListRules: Detector {
+struct IgnoredListRules: EpisodeDetector {
   static let observesApplications = true
   var minDurationMs = OwnDuration.seconds(15)
 
-  private struct Holders: Sendable {
+  struct Holders: Sendable {
     /// The address that is kept, or else the name of the service.
     var key: String
     var all: Set<NodeID> = []
@@ -31,7 +31,7 @@ struct IgnoredListRules: Detector {
     var settings: Set<String> = []
   }
 
-  private var episodes = EpisodeTracker<Finding.Subject, Holders>("ignored-lists")
+  var episodes = EpisodeTracker<Finding.Subject, Holders>("ignored-lists")
   private var hasServers = false
 
   mutating func prepare(nodeCount: Int) { hasServers = nodeCount > 0 }
@@ -46,15 +46,11 @@ struct IgnoredListRules: Detector {
       subjects += ignored.kept.map { Finding.Subject(service: service, instance: $0) }
     }
     for subject in subjects.isEmpty ? [Finding.Subject(service: event.service)] : subjects {
-      if episodes.open[subject] != nil {
-        episodes.open[subject]?.episode.append(Citation(event))
-      } else {
-        let names = clusterState.names
-        let key =
-          subject.instance.isNone
-          ? names.serviceName(subject.service) : names.text(names.address(subject.instance))
-        episodes.begin(subject, Citation(event), Holders(key: key))
-      }
+      let names = clusterState.names
+      let key =
+        subject.instance.isNone
+        ? names.serviceName(subject.service) : names.text(names.address(subject.instance))
+      episodes.extend(subject, Citation(event), or: Holders(key: key))
       episodes.open[subject]?.note.all.insert(event.node)
       episodes.open[subject]?.note.current.insert(event.node)
       if let library = ClientLibrary(rawValue: event.a) {
@@ -113,12 +109,6 @@ struct IgnoredListRules: Detector {
     else { return nil }
     return pushed
   }
-
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&episodes.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { episodes.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
     episodes.all().map {

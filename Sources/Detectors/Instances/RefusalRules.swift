@@ -53,10 +53,8 @@ struct RefusalRules: Detector {
       refusals.begin(key, Citation(event), refused)
     // The client asks the next node when one starts or stops.
     case 500... where !clusterState.state(of: event.node).isStartingOrStopping(event.at):
-      guard !event.flags.contains(.forwarded), !failures.append(Citation(event), to: key) else {
-        return
-      }
-      failures.begin(key, Citation(event), refused)
+      guard !event.flags.contains(.forwarded) else { return }
+      failures.extend(key, Citation(event), or: refused)
     default: break
     }
   }

@@ -3,46 +3,40 @@ import Primitives
 
 /// Detects `lost-in-restart`: a starting node loads a peer's stale copy of its own client and drops the services that
 /// the copy lacks.
-struct SnapshotRules: Detector {
+struct SnapshotRules: EpisodeDetector {
   static let logs: [LogKind] = [.namingDistro]
 
-  private struct RegistrationKey: Hashable {
+  struct RegistrationKey: Hashable {
     var node: NodeID
     var client: ClientID
     var service: ServiceID
   }
   /// Lost registrations, each with its client id and service name as text.
-  private var losses = EpisodeTracker<RegistrationKey, String>("overwritten-clients")
+  var episodes = EpisodeTracker<RegistrationKey, String>("overwritten-clients")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .clientRemove, clusterState.isOverwritten(event) else { return }
-    losses.begin(
+    episodes.begin(
       RegistrationKey(node: event.node, client: event.client, service: event.service),
       Citation(event),
       clusterState.names.text(event.client) + " " + clusterState.names.serviceName(event.service))
   }
 
-  var isIdle: Bool { losses.open.isEmpty }
+  var isIdle: Bool { episodes.open.isEmpty }
 
   /// Ends a loss when the client registers again or disconnects, since it registers everything on a new connection.
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    for key in losses.open.keys
+    for key in episodes.open.keys
     where clusterState.publishes(key.client, key.service, on: key.node)
       || !clusterState.isNative(key.client, on: key.node)
     {
-      losses.open[key]?.episode.healedAt = second
-      losses.close(key)
+      episodes.open[key]?.episode.healedAt = second
+      episodes.close(key)
     }
   }
 
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&losses.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { losses.forget(retention) }
-
   func findings(at now: Instant) -> [Finding] {
-    losses.all().map { key, episode, text in
+    episodes.all().map { key, episode, text in
       Finding(
         .lostInRestart, episode.healedAt == nil ? .critical : .warning, .likely, episode, at: now,
         subject: Finding.Subject(service: key.service, client: key.client), affected: [key.node],

@@ -6,13 +6,13 @@ import Primitives
 /// Every node logs a gRPC connection or its copy before anything that it publishes (`Client connection … connect`,
 /// `ConnectionBasedClientManager`). A registration by an unlogged connection younger than the log therefore proves a
 /// lost record: the appender drops records in bursts (queue of 1024, neverBlock), or lines were cut out.
-struct LogLossRules: UntimedDetector {
+struct LogLossRules: EpisodeDetector, UntimedDetector {
   static let logs: [LogKind] = [.namingServer]
 
   /// How long after the log's first record a connection must be made to be expected in it, in ms.
   var settled = 2 * Tolerance.connectionClock
 
-  private struct UnloggedConnections: Sendable {
+  struct UnloggedConnections: Sendable {
     var clients: Set<ClientID>
     var text: String
   }
@@ -22,7 +22,7 @@ struct LogLossRules: UntimedDetector {
     var logBegin = Instant.distantFuture
   }
 
-  private var losses = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
+  var episodes = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
 
   /// The connections that are too old to be expected in each node's log, indexed by node id.
   ///
@@ -45,11 +45,11 @@ struct LogLossRules: UntimedDetector {
       old[node].clients.insert(event.client)
       return
     }
-    if losses.open[event.node]?.note.clients.contains(event.client) == true { return }
-    losses.extend(
+    if episodes.open[event.node]?.note.clients.contains(event.client) == true { return }
+    episodes.extend(
       event.node, Citation(event),
       or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
-    losses.open[event.node]?.note.clients.insert(event.client)
+    episodes.open[event.node]?.note.clients.insert(event.client)
     // A peer logs a connection together with its first registration, and the node that has it when it is made.
     let first = max(
       min(made, event.at - Tolerance.sameMoment), event.at - Tolerance.connectionClock)
@@ -57,14 +57,8 @@ struct LogLossRules: UntimedDetector {
       in: .namingServer, on: event.node, from: first, until: event.at)
   }
 
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&losses.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { losses.forget(retention) }
-
   func findings(at now: Instant) -> [Finding] {
-    losses.all().map { node, episode, loss in
+    episodes.all().map { node, episode, loss in
       var finding = Finding(
         .logLoss, .notice, .likely, episode, at: episode.last, affected: [node],
         key: LogKind.namingServer.name, detail: loss.text)

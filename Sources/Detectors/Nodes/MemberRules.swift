@@ -2,7 +2,7 @@ import Analysis
 import Primitives
 
 /// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
-struct MemberRules: Detector {
+struct MemberRules: EpisodeDetector {
   /// Failed reports further apart than this are two episodes in a cluster of three, in ms.
   var maxGapMs = Tolerance().detection
   /// Minimum number of failed member reports.
@@ -10,12 +10,12 @@ struct MemberRules: Detector {
   /// After a single one Nacos only marks the member suspicious and retries.
   var minCount: Int64 = 2
 
-  private struct NodeAndPeer: Hashable {
+  struct NodeAndPeer: Hashable {
     var node: NodeID
     /// An index in `peers`.
     var peer: Int
   }
-  private struct MemberLoss: Sendable {
+  struct MemberLoss: Sendable {
     /// The peer, as far as it was known when the episode was closed.
     var peer = NodeID.none
     var byList = false
@@ -31,7 +31,7 @@ struct MemberRules: Detector {
     /// The channel of the failed reports; a change of the list does not show it.
     var port: MemberPort?
   }
-  private var losses = EpisodeTracker<NodeAndPeer, MemberLoss>("lost-members")
+  var episodes = EpisodeTracker<NodeAndPeer, MemberLoss>("lost-members")
   /// Each address that was lost, with the last node known to have it.
   private var peers: [(address: String, node: NodeID?)] = []
   private var peersByAddress: [String: Int] = [:]
@@ -108,12 +108,12 @@ struct MemberRules: Detector {
     }
     guard !now.isSubset(of: before) else { return }
     // A list that is as long as before has all its members, one perhaps under a new address.
-    for (pair, _, lost) in losses.open.values.sorted(by: { address($0.key) < address($1.key) })
+    for (pair, _, lost) in episodes.open.values.sorted(by: { address($0.key) < address($1.key) })
     where pair.node == event.node
       && (now.contains(address(pair)) || lost.byList && now.count >= lost.size)
     {
-      losses.open[pair]?.episode.heal(by: Citation(event))
-      losses.open[pair]?.note.listChanges += 1
+      episodes.open[pair]?.episode.heal(by: Citation(event))
+      episodes.open[pair]?.note.listChanges += 1
       close(pair, lost)
     }
   }
@@ -122,12 +122,12 @@ struct MemberRules: Detector {
   ///
   /// The logs of a known peer would have shown an earlier stop.
   private mutating func excuseLosses(before stop: Event, _ clusterState: ClusterState) {
-    for (pair, episode, _) in losses.open.values where pair.node == stop.node {
+    for (pair, episode, _) in episodes.open.values where pair.node == stop.node {
       let isRead = peers[pair.peer].node != nil
       let window = isRead ? clusterState.tolerance(at: stop.at).firstFailure : Tolerance.longestStop
       guard stop.at - episode.began <= window else { continue }
-      losses.open[pair]?.note.failureCount = 0
-      losses.open[pair]?.note.wasDroppedFromList = false
+      episodes.open[pair]?.note.failureCount = 0
+      episodes.open[pair]?.note.wasDroppedFromList = false
     }
   }
 
@@ -144,62 +144,56 @@ struct MemberRules: Detector {
     _ pair: NodeAndPeer, _ event: Event, isNoise: Bool, update: (inout MemberLoss) -> Void
   ) {
     let count: Int64 = isNoise ? 0 : 1
-    let isOpen = losses.append(Citation(event), to: pair) { loss, _ in
+    let isOpen = episodes.append(Citation(event), to: pair) { loss, _ in
       loss.failureCount += count
       update(&loss)
     }
     if isOpen { return }
     var loss = MemberLoss(failureCount: count)
     update(&loss)
-    losses.begin(pair, Citation(event), loss)
+    episodes.begin(pair, Citation(event), loss)
   }
 
   private mutating func close(_ pair: NodeAndPeer, _ lost: MemberLoss) {
-    losses.open[pair]?.note.peer = peers[pair.peer].node ?? .none
-    losses.close(pair, minCount: isReportable(lost) ? 1 : .max)
+    episodes.open[pair]?.note.peer = peers[pair.peer].node ?? .none
+    episodes.close(pair, minCount: isReportable(lost) ? 1 : .max)
   }
 
   private func isReportable(_ lost: MemberLoss) -> Bool {
     lost.wasDroppedFromList || lost.failureCount >= minCount
   }
 
-  var isIdle: Bool { losses.open.isEmpty }
+  var isIdle: Bool { episodes.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     let maxGapMs = maxGapMs + clusterState.tolerance(at: second).extraDetection
-    for (pair, _, lost) in losses.open.values where lost.byList && lost.failureCount <= 1 {
+    for (pair, _, lost) in episodes.open.values where lost.byList && lost.failureCount <= 1 {
       let hasLeft = peers[pair.peer].node.flatMap(clusterState.departure) != nil
       if hasLeft || clusterState.hasRemoved(address(pair), on: pair.node) {
-        losses.close(pair, minCount: .max)
+        episodes.close(pair, minCount: .max)
       }
     }
     // Without a list change the end of the failures is the only sign of health.
-    for (pair, episode, lost) in losses.open.values
+    for (pair, episode, lost) in episodes.open.values
     where !lost.byList && second - episode.last > maxGapMs {
-      losses.open[pair]?.episode.healedAt = episode.last
+      episodes.open[pair]?.episode.healedAt = episode.last
       close(pair, lost)
     }
   }
 
   mutating func finish(_ clusterState: ClusterState) {
     // After a real start the member would soon have returned.
-    for (pair, _, lost) in losses.open.values where lost.isAtBeginning {
-      losses.open[pair]?.note.wasDroppedFromList = true
+    for (pair, _, lost) in episodes.open.values where lost.isAtBeginning {
+      episodes.open[pair]?.note.wasDroppedFromList = true
     }
   }
 
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&losses.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { losses.forget(retention) }
-
   func findings(at now: Instant) -> [Finding] {
-    var going = losses.open.values.filter { isReportable($0.note) }
+    var going = episodes.open.values.filter { isReportable($0.note) }
     for index in going.indices {
       going[index].note.peer = peers[going[index].key.peer].node ?? .none
     }
-    let all = (losses.closed + going).sorted {
+    let all = (episodes.closed + going).sorted {
       ($0.episode.began, $0.key.node, address($0.key)) < (
         $1.episode.began, $1.key.node, address($1.key)
       )

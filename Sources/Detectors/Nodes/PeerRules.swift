@@ -6,18 +6,18 @@ import Primitives
 /// With authentication on, servers show each other an identity (`nacos.core.auth.server.identity.key` and `.value`, from
 /// 1.4.1); where it differs, the request is answered 403 by `AuthFilter`, and nothing that goes over HTTP is ever synced:
 /// all of it on 1.x, reports of members on 2.x. Requests between servers over gRPC are in no access log.
-struct PeerRules: UntimedDetector {
-  private struct SenderAndReceiver: Hashable {
+struct PeerRules: EpisodeDetector, UntimedDetector {
+  struct SenderAndReceiver: Hashable {
     var from: NodeID
     var to: NodeID
   }
-  private struct PeerRefusal: Sendable {
+  struct PeerRefusal: Sendable {
     var status: Int64
     /// True if data was refused, not just member reports and checks, of which only the first of each kind becomes an
     /// event.
     var isData: Bool
   }
-  private var refusals = EpisodeTracker<SenderAndReceiver, PeerRefusal>("refused-peers")
+  var episodes = EpisodeTracker<SenderAndReceiver, PeerRefusal>("refused-peers")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // A node says itself that a peer showed the wrong identity (`AuthFilter`, 1.4.1–2.4.3).
@@ -27,7 +27,7 @@ struct PeerRules: UntimedDetector {
       return
     }
     let isRefused = event.status == 401 || event.status == 403
-    guard event.kind == .peerRequest, isRefused || !refusals.open.isEmpty else { return }
+    guard event.kind == .peerRequest, isRefused || !episodes.open.isEmpty else { return }
     let sender = event.peer.isNone ? event.name : event.peer
     let from =
       clusterState.node(of: sender)
@@ -36,29 +36,23 @@ struct PeerRules: UntimedDetector {
       refuse(event, from: from, status: Int64(event.status), isData: event.peerRequest.carriesData)
     } else if event.status == 200, !event.flags.contains(.late), let from {
       let pair = SenderAndReceiver(from: from, to: event.node)
-      guard let episode = refusals.open[pair]?.episode, episode.healedAt == nil,
+      guard let episode = episodes.open[pair]?.episode, episode.healedAt == nil,
         event.at > episode.last
       else { return }
-      refusals.open[pair]?.episode.heal(by: Citation(event))
+      episodes.open[pair]?.episode.heal(by: Citation(event))
     }
   }
 
   private mutating func refuse(_ event: Event, from: NodeID?, status: Int64, isData: Bool) {
     guard let from, from != event.node else { return }
     let pair = SenderAndReceiver(from: from, to: event.node)
-    refusals.extend(pair, Citation(event), or: PeerRefusal(status: status, isData: isData))
-    refusals.open[pair]?.episode.relapse()
-    if isData { refusals.open[pair]?.note.isData = true }
+    episodes.extend(pair, Citation(event), or: PeerRefusal(status: status, isData: isData))
+    episodes.open[pair]?.episode.relapse()
+    if isData { episodes.open[pair]?.note.isData = true }
   }
-
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&refusals.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { refusals.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
-    refusals.all().map { pair, episode, refusal in
+    episodes.all().map { pair, episode, refusal in
       Finding(
         .peersRefuse, episode.healedAt == nil ? .critical : .warning,
         refusal.isData || episode.count > 1 ? .proved : .likely, episode, at: now, from: pair.from,

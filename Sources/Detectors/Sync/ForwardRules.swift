@@ -3,12 +3,12 @@ import Primitives
 
 /// Detects `owner-unreachable`: the nodes keep forwarding requests to a member that answers none of them, or
 /// some of them too late.
-struct ForwardRules: Detector {
+struct ForwardRules: EpisodeDetector {
   static let logs: [LogKind] = [.access]
   /// The longest gap between the failures of one episode, in ms; every heartbeat for that member is forwarded.
   private static let maxGapMs = NacosTiming.beatTimeout
 
-  private struct Outage: Sendable {
+  struct Outage: Sendable {
     var address: String
     var member = NodeID.none
     var senders: Set<NodeID> = []
@@ -21,16 +21,16 @@ struct ForwardRules: Detector {
     var isWitnessed = false
   }
 
-  private var outages = EpisodeTracker<NameID, Outage>("failed-forwards")
+  var episodes = EpisodeTracker<NameID, Outage>("failed-forwards")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
     case .forwardFailed where !event.peer.isNone: recordFailure(event, clusterState)
     case .healthyListChanged:
       let healthy = clusterState.membership.list(of: event.node)
-      for (peer, _, outage) in outages.open.values
+      for (peer, _, outage) in episodes.open.values
       where outage.senders.contains(event.node) && !healthy.contains(outage.address) {
-        outages.heal(peer, by: Citation(event))
+        episodes.heal(peer, by: Citation(event))
       }
     default: break
     }
@@ -38,11 +38,11 @@ struct ForwardRules: Detector {
 
   private mutating func recordFailure(_ event: Event, _ clusterState: ClusterState) {
     guard clusterState.names.text(event.name).contains("/ns/instance") else { return }
-    outages.extend(
+    episodes.extend(
       event.peer, Citation(event), or: Outage(address: clusterState.names.text(event.peer)))
-    outages.open[event.peer]?.note.senders.insert(event.node)
+    episodes.open[event.peer]?.note.senders.insert(event.node)
     // Each of the reports after which Nacos drops a member may have waited for a timeout.
-    guard let (_, episode, outage) = outages.open[event.peer],
+    guard let (_, episode, outage) = episodes.open[event.peer],
       event.at - episode.began > clusterState.tolerance(at: event.at).detection
         + Tolerance.recovery,
       event.at - Tolerance.retryGap > outage.countedAt
@@ -58,7 +58,7 @@ struct ForwardRules: Detector {
     counted.isWitnessed = (Array(outage.senders) + [counted.member]).contains {
       !$0.isNone && clusterState.coverage.has(.access, on: $0)
     }
-    outages.open[event.peer]?.note = counted
+    episodes.open[event.peer]?.note = counted
   }
 
   /// The instances for which a node holds a member responsible.
@@ -96,18 +96,14 @@ struct ForwardRules: Detector {
     }
   }
 
-  var isIdle: Bool { outages.open.isEmpty }
+  var isIdle: Bool { episodes.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    outages.closeSilent(at: second, maxGapMs: Self.maxGapMs, isHealthy: true)
+    episodes.closeSilent(at: second, maxGapMs: Self.maxGapMs, isHealthy: true)
   }
 
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) { body(&outages.capacity) }
-
-  mutating func forget(_ retention: Retention) { outages.forget(retention) }
-
   func findings(at now: Instant) -> [Finding] {
-    outages.all().filter { !$0.note.services.isEmpty }.map { _, episode, outage in
+    episodes.all().filter { !$0.note.services.isEmpty }.map { _, episode, outage in
       Finding(
         .ownerUnreachable, outage.wasUnanswered ? .critical : .warning,
         outage.isWitnessed ? .proved : .likely, episode, at: now, to: outage.member,

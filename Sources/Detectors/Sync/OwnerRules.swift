@@ -6,7 +6,7 @@ import Primitives
 /// A node that gets a forwarded request for what it does not own either refuses it (`receive invalid redirect request from
 /// peer`, the caller gets 400), and a 1.x node that is sent checksums of what it owns itself says so (`receive responsible
 /// key timestamp of …`): their lists of healthy members differ.
-struct OwnerRules: Detector {
+struct OwnerRules: EpisodeDetector {
   /// Lines further apart than this are two episodes: beats come every 5 s, checksums too.
   ///
   /// If the two nodes' member lists are unknown, a silence this long is the only evidence of recovery.
@@ -15,18 +15,18 @@ struct OwnerRules: Detector {
   /// checksums.
   var agreed = 2 * NacosTiming.beatInterval
 
-  private struct OwnershipDisputeKey: Hashable {
+  struct OwnershipDisputeKey: Hashable {
     var rule: Rule
     var node: NodeID
     var peer: NameID
   }
-  private struct OwnershipDispute: Sendable {
+  struct OwnershipDispute: Sendable {
     var peer: NodeID
     var peerText: String
     /// The disputed service, or `.none` if there are several or it is unknown.
     var service: ServiceID
   }
-  private var claims = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>("owner-disputes")
+  var episodes = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>("owner-disputes")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     let rule: Rule
@@ -52,15 +52,17 @@ struct OwnerRules: Detector {
     }
     let key = OwnershipDisputeKey(rule: rule, node: event.node, peer: event.peer)
     let claim = OwnershipDispute(peer: peer, peerText: text, service: event.service)
-    claims.extend(key, Citation(event), maxGapMs: maxGapMs, or: claim)
-    claims.open[key]?.episode.relapse()
-    if claims.open[key]?.note.service != event.service { claims.open[key]?.note.service = .none }
+    episodes.extend(key, Citation(event), maxGapMs: maxGapMs, or: claim)
+    episodes.open[key]?.episode.relapse()
+    if episodes.open[key]?.note.service != event.service {
+      episodes.open[key]?.note.service = .none
+    }
   }
 
-  var isIdle: Bool { claims.open.isEmpty }
+  var isIdle: Bool { episodes.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    for (key, episode, claim) in claims.open.values
+    for (key, episode, claim) in episodes.open.values
     where episode.healedAt == nil && !claim.peer.isNone && second - episode.last >= agreed {
       let mine = clusterState.membership.list(of: key.node)
       guard !mine.isEmpty, mine == clusterState.membership.list(of: claim.peer) else { continue }
@@ -68,19 +70,13 @@ struct OwnerRules: Detector {
       let change = clusterState.membership.changed(from: episode.began, to: second).last {
         $0.node == key.node || $0.node == claim.peer
       }
-      claims.open[key]?.episode.healedAt = max(change?.at ?? episode.last, episode.last)
-      claims.open[key]?.episode.healer = change?.citation
+      episodes.open[key]?.episode.healedAt = max(change?.at ?? episode.last, episode.last)
+      episodes.open[key]?.episode.healer = change?.citation
     }
   }
 
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&claims.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { claims.forget(retention) }
-
   func findings(at now: Instant) -> [Finding] {
-    claims.all().map { key, episode, claim in
+    episodes.all().map { key, episode, claim in
       var finding = Finding(
         key.rule, .warning, .proved, episode, at: now,
         subject: Finding.Subject(service: claim.service), from: claim.peer, to: key.node,

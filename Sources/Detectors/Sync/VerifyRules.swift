@@ -6,18 +6,18 @@ import Primitives
 /// Owners verify their clients every 5 s. A client fails once before its first sync (docs/contributing/nacos.md, Sync), and once if
 /// a change races with a verification; failing in every round means that it is never repaired. Consumers are
 /// unaffected, so this is a notice. Other rules report wrongly listed instances.
-struct VerifyRules: Detector {
+struct VerifyRules: EpisodeDetector {
   /// Longest gap between consecutive failures, in ms: two rounds plus delays on a busy host.
   var maxGapMs = 2 * NacosTiming.distroVerify + OwnDuration.seconds(3)
   /// Minimum number of failed rounds to report; six take half a minute.
   var minCount: Int64 = 6
 
-  private struct ClientOnNode: Hashable {
+  struct ClientOnNode: Hashable {
     var node: NodeID
     var client: ClientID
   }
   /// Episodes of failed verifications, each with the logged client id.
-  private var failures = EpisodeTracker<ClientOnNode, String>("failed-verifications")
+  var episodes = EpisodeTracker<ClientOnNode, String>("failed-verifications")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // `[DISTRO-VERIFY-FAILED]` is the first line of every failure; the next one names the peer.
@@ -25,30 +25,24 @@ struct VerifyRules: Detector {
       !clusterState.isStartingOrStopping(event.node, at: event.at)
     else { return }
     let key = ClientOnNode(node: event.node, client: event.client)
-    if let last = failures.open[key]?.episode.last, event.at - last <= maxGapMs {
+    if let last = episodes.open[key]?.episode.last, event.at - last <= maxGapMs {
       // Two lines of one round are one failure.
       if event.at - last > Tolerance.sameMoment {
-        failures.open[key]?.episode.append(Citation(event))
+        episodes.open[key]?.episode.append(Citation(event))
       }
     } else {
-      failures.begin(key, Citation(event), clusterState.names.text(event.client))
+      episodes.begin(key, Citation(event), clusterState.names.text(event.client))
     }
   }
 
-  var isIdle: Bool { failures.open.isEmpty }
+  var isIdle: Bool { episodes.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
+    episodes.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
   }
-
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&failures.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { failures.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
-    failures.all(minCount: minCount).map { key, episode, client in
+    episodes.all(minCount: minCount).map { key, episode, client in
       Finding(
         .verifyLoop, .notice, .proved, episode, at: now,
         subject: Finding.Subject(client: key.client), affected: [key.node], key: client,
