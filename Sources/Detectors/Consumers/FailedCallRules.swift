@@ -222,3 +222,9 @@ extension Outage {
     return listings.contains { own in other.listings.contains { $0.instance == own.instance } }
   }
 }
+
+extension RuleDescriptor {
+  static let failedCalls = RuleDescriptor(
+    .failedCalls, about: .view, severities: [.warning], detector: FailedCallRules.self,
+    events: [.callFailed, .unhealthy, .healthy], role: .outcome, needs: [.distro, .raft, .clients])
+}

@@ -161,3 +161,10 @@ struct EmptyListRules: Detector {
     }.sorted { ($0.began, $0.affected[0]) < ($1.began, $1.affected[0]) }
   }
 }
+
+extension RuleDescriptor {
+  static let emptyListPushed = RuleDescriptor(
+    .emptyListPushed, about: .view, severities: [.warning], detector: EmptyListRules.self,
+    events: [.push], consequence: .ofNodes, needs: [.clients, .distro],
+    limits: [RuleLimit("settled", \EmptyListRules.settled)])
+}

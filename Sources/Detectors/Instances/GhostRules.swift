@@ -259,3 +259,13 @@ struct GhostRules: Detector {
     return (done + open + looping).inOrder()
   }
 }
+
+extension RuleDescriptor {
+  static let ghostInstance = RuleDescriptor(
+    .ghostInstance, about: .instance, severities: [.warning], detector: GhostRules.self,
+    events: [
+      .clientChange, .datumAdded, .datumRemoved, .beat, .unhealthy, .datumUnhealthy, .deregister,
+      .autoDelete, .autoDeleteFailed, .switchChanged,
+    ],
+    limits: [RuleLimit("silent", \GhostRules.silent), RuleLimit("removals", \GhostRules.removals)])
+}
