@@ -44,8 +44,6 @@ package struct SyncDelayMatrix: Sendable {
   /// Every send needs a lookup, and a large cluster has thousands of cells.
   private var cellIndices: ContiguousArray<IDMap<NameID, Int32>> = []
 
-  init() {}
-
   private mutating func index(_ from: NodeID, _ address: NameID) -> Int {
     let sender = Int(from.rawValue)
     while cellIndices.count <= sender { cellIndices.append(IDMap()) }

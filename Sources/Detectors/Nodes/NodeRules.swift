@@ -95,17 +95,13 @@ package struct NodeRules: Detector {
     let citation = Citation(event)
     // An event that arrived too late for the merged timeline may add to findings but not retract them.
     let isLate = event.flags.contains(.late) && lives[index].silent != nil
-    if let last = lives[index].last, event.at > last.at, !isLate {
-      if let onset = lives[index].silent {
-        lives[index].silent = nil
-        let wasMissed = wasMissed(lives[index], since: onset.since)
-        lives[index].lastSilence = silences.count
-        silences.append(
-          SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
-        silences[silences.count - 1].record(in: clusterState.interruptions)
-      } else if event.at - last.at <= ordinary {
-        lives[index].longest = max(lives[index].longest, event.at - last.at)
-      }
+    if let last = lives[index].last, let onset = lives[index].silent, event.at > last.at, !isLate {
+      lives[index].silent = nil
+      let wasMissed = wasMissed(lives[index], since: onset.since)
+      lives[index].lastSilence = silences.count
+      silences.append(
+        SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
+      silences[silences.count - 1].record(in: clusterState.interruptions)
     }
     if !isLate, citation.at >= lives[index].last?.at ?? .distantPast {
       lives[index].last = citation

@@ -69,7 +69,6 @@ struct FlappingTracker: Sendable {
     _ clusterState: ClusterState
   ) {
     // Connections through a proxy whose host no line shows may all be different providers.
-    guard !leaving.instance.isNone || !leaving.host.isNone else { return }
     let key = FlappingTracker.key(leaving)
     let index = Int(seriesIndices.find(key)) - 1
     guard index >= 0, leaving.at - series[index].last <= apart else {

@@ -45,9 +45,7 @@ package struct InstanceListing: Sendable {
   /// The node that a consumer is connected to.
   package var server: NodeID?
 
-  static func unknown(_ writer: NodeID, _ reason: ListingReason, since: Instant? = nil)
-    -> InstanceListing
-  {
-    InstanceListing(writer: writer, state: .unknown, reason: reason, reasonSince: since)
+  static func unknown(_ writer: NodeID, _ reason: ListingReason) -> InstanceListing {
+    InstanceListing(writer: writer, state: .unknown, reason: reason)
   }
 }

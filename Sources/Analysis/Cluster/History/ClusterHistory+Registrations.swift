@@ -18,7 +18,7 @@ extension ClusterHistory {
       if let life, let offline {
         add(life, offline, to: &history.tracks[index], on: index)
       } else {
-        doubtLostConnections(of: history.key, in: &history.tracks[index], on: index)
+        doubtLostConnections(of: history.key, in: &history.tracks[index])
       }
       hideWhileEmpty(&history.tracks[index], of: history.key.service, on: index)
       doubtOfflines(in: &history.tracks[index], whileStarvedOn: index)
@@ -109,9 +109,7 @@ extension ClusterHistory {
   }
 
   /// Makes a listing unknown once every known connection of the host has ended; no line says what those published.
-  private func doubtLostConnections(
-    of key: InstanceKey, in track: inout ListingTrack, on index: Int
-  ) {
+  private func doubtLostConnections(of key: InstanceKey, in track: inout ListingTrack) {
     guard track.last.state.isListed == true, key.client.isNone,
       let end = lives.lastDisconnect(of: key.host), track.since ?? .distantPast > end
     else { return }

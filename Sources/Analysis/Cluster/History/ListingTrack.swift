@@ -46,11 +46,10 @@ package struct ListingStep: Sendable {
 
   /// Replaces the state with one that the node's lines do not show.
   package mutating func assume(
-    _ state: ListingState, _ certainty: ListingCertainty = .inferred,
-    because reason: ListingReason? = nil, since: Instant? = nil
+    _ state: ListingState, because reason: ListingReason? = nil, since: Instant? = nil
   ) {
     self = ListingStep(
-      from: from, state: state, certainty: state == .unknown ? .logged : certainty, reason: reason,
+      from: from, state: state, certainty: state == .unknown ? .logged : .inferred, reason: reason,
       reasonSince: since)
   }
 }

@@ -62,7 +62,7 @@ struct MemberHistory: Sendable {
   /// Records the members that a node has called healthy.
   ///
   /// One that no list has had so far was a member from the beginning, and `cluster.conf` is missing or newer.
-  mutating func recordHealthy(_ members: [String], of node: NodeID, at moment: Instant) {
+  mutating func recordHealthy(_ members: [String], at moment: Instant) {
     let healthy = MemberList.addressSet(members)
     guard !healthy.isSubset(of: periods[periods.count - 1].members) else { return }
     let known = Set(periods.flatMap(\.members) + lists.flatMap(\.members))

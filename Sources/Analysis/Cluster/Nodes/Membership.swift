@@ -67,7 +67,7 @@ package struct Membership: Sendable {
     if !members.isEmpty || event.memberCount == 0 { lists[Int(event.node.rawValue)] = members }
     let old =
       event.flags.contains(.same) ? [] : MemberList.addresses(clusterState.text(event.other))
-    history.recordHealthy(old + members, of: event.node, at: event.at)
+    history.recordHealthy(old + members, at: event.at)
     guard !event.flags.contains(.same) else { return }
     changes.append(
       MemberListChange(

@@ -10,9 +10,6 @@ package struct RecentRegistrations: Sendable {
     package var began: Instant
     package var ended: Instant
     package var node: NodeID
-    package var forwarded: Bool
-    package var disabled: Bool
-    package var api: Int
     package var status: UInt16
     package var citation: Citation
   }
@@ -30,10 +27,7 @@ package struct RecentRegistrations: Sendable {
     rows.append(
       HTTPRegistration(
         instance: event.instance, began: event.at - Int64(event.took), ended: event.at,
-        node: event.node, forwarded: event.flags.contains(.forwarded),
-        disabled: event.flags.contains(.disabled),
-        api: event.flags.contains(.v3) ? 3 : event.flags.contains(.v2) ? 2 : 1,
-        status: event.status, citation: Citation(event)))
+        node: event.node, status: event.status, citation: Citation(event)))
   }
 
   mutating func expire(before limit: Instant) {

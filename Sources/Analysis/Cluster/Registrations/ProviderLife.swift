@@ -86,8 +86,6 @@ package struct ProviderLife {
   package var arrivals: [Instant] = []
   /// One for each server, in node order.
   package var holdings: [Steps<Holding>] = []
-  /// The same for its known connections alone; nil unless the nodes may also hold one that no line shows.
-  package var knownCopies: [Steps<Holding>]?
 
   mutating func enter(_ kind: Stage.Kind, at moment: Instant, _ line: Citation? = nil) {
     stages.set(Stage(kind, since: moment, line: line), from: moment)

@@ -244,10 +244,7 @@ extension ProviderLives {
     {
       life.stages.set(.init(.unknown), from: .distantPast, to: made)
     }
-    if let unlogged = unloggedCopies(before: connections[0]) {
-      life.knownCopies = nodes.indices.map { index in Self.union(of: copies.map { $0[index] }) }
-      copies.append(unlogged)
-    }
+    if let unlogged = unloggedCopies(before: connections[0]) { copies.append(unlogged) }
     life.holdings = nodes.indices.map { index in Self.union(of: copies.map { $0[index] }) }
     knowledge.requireSignsOfLife(&life)
     return life

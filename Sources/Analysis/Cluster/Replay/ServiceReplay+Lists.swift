@@ -133,12 +133,12 @@ extension ServiceReplay {
         change -= 1
         state.clients[client] = .shown
         state.remembered[names.ip(client)] = nil
-        record(.appeared, client, observation, pending, names)
+        record(.appeared, client, observation, pending)
       } else if change == 0, doubtDueOffline(besides: client, observation, names) {
         revise(client, to: .unknown, by: observation, isArrival: true)
       } else {
         state.clients[client] = .hidden
-        record(.bornHidden, client, observation, pending, names)
+        record(.bornHidden, client, observation, pending)
       }
     }
   }
@@ -149,12 +149,10 @@ extension ServiceReplay {
     // There is nearly always exactly one.
     if state.added.count + state.removed.count == 1 {
       for (client, pending) in state.removed {
-        emit(
-          ClientChange(client: client, pending: pending, added: false), rebuilt: observation, names)
+        emit(ClientChange(client: client, pending: pending, added: false), rebuilt: observation)
       }
       for (client, pending) in state.added where pending.shown == .shown {
-        emit(
-          ClientChange(client: client, pending: pending, added: true), rebuilt: observation, names)
+        emit(ClientChange(client: client, pending: pending, added: true), rebuilt: observation)
       }
       return
     }
@@ -162,7 +160,7 @@ extension ServiceReplay {
       state.removed.map { ClientChange(client: $0.key, pending: $0.value, added: false) }
       + state.added.filter { $0.value.shown == .shown }
       .map { ClientChange(client: $0.key, pending: $0.value, added: true) }
-    for one in ServiceReplay.inOrder(all, names) { emit(one, rebuilt: observation, names) }
+    for one in ServiceReplay.inOrder(all, names) { emit(one, rebuilt: observation) }
   }
 
   /// True if an offline of `client` was already in force when it registered at `added`.

@@ -152,7 +152,7 @@ package final class ServiceReplay {
     let all =
       state.removed.map { ClientChange(client: $0.key, pending: $0.value, added: false) }
       + state.added.map { ClientChange(client: $0.key, pending: $0.value, added: true) }
-    for one in ServiceReplay.inOrder(all, names) { emit(one, rebuilt: nil, names) }
+    for one in ServiceReplay.inOrder(all, names) { emit(one, rebuilt: nil) }
   }
 
   /// True if the last list has more instances than the log lines account for, both then and now.
@@ -272,7 +272,7 @@ package final class ServiceReplay {
       collectIfStale(pending, of: client, added: true, now, &stale)
     }
     for one in recordsHistory ? ServiceReplay.inOrder(stale, names) : stale {
-      if recordsHistory { emit(one, rebuilt: nil, names) }
+      if recordsHistory { emit(one, rebuilt: nil) }
       if one.added { state.added[one.client] = nil } else { state.removed[one.client] = nil }
     }
     // The next list is compared with the one that would have been pushed now.
@@ -292,11 +292,11 @@ package final class ServiceReplay {
     }
   }
 
-  func emit(_ one: ClientChange, rebuilt: ServiceObservation?, _ names: SymbolTable) {
+  func emit(_ one: ClientChange, rebuilt: ServiceObservation?) {
     let pending = one.pending
     if one.added {
       if let rebuilt {
-        record(.appeared, one.client, rebuilt, pending, names)
+        record(.appeared, one.client, rebuilt, pending)
       } else if pending.shown == .unknown {
         guard recordsHistory else { return }
         // No list shows whether an earlier offline still applies.
@@ -335,14 +335,13 @@ package final class ServiceReplay {
 
   func record(
     _ kind: VisibilityTransition.Kind, _ client: ClientID, _ rebuilt: ServiceObservation,
-    _ pending: ServiceView.PendingChange, _ names: SymbolTable
+    _ pending: ServiceView.PendingChange
   ) {
-    var transition = VisibilityTransition(
-      kind: kind, client: client, instance: .none, from: rebuilt.at - Tolerance.listBefore,
-      to: rebuilt.at + Tolerance.listAfter,
-      basis: .pushGap, cause: pending.event, list: rebuilt.event, changedAt: pending.at)
-    transition.wasShown = false
-    recordTransition(transition)
+    recordTransition(
+      VisibilityTransition(
+        kind: kind, client: client, instance: .none, from: rebuilt.at - Tolerance.listBefore,
+        to: rebuilt.at + Tolerance.listAfter, basis: .pushGap, cause: pending.event,
+        list: rebuilt.event, wasShown: false, changedAt: pending.at))
   }
 
   func recordTransition(_ transition: VisibilityTransition) {
