@@ -89,7 +89,6 @@ extension ClusterState {
   package func clock(_ node: NodeID) -> ClockOffsetBounds? { clocks.bounds(of: node) }
   package func setClock(_ node: NodeID, _ to: ClockOffsetBounds?) { clocks.setClock(node, to) }
   package func zoneMinutes(of node: NodeID) -> Int { clocks.zoneMinutes(of: node) }
-  package func silence(_ removal: Event) -> Int64? { clocks.silence(removal) }
 
   /// When a connection was made that replaced an earlier one; nil for other clients.
   package func reconnectTime(of client: ClientID) -> Instant? {

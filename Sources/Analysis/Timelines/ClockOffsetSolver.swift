@@ -95,10 +95,8 @@ struct ClockOffsetSolver: Sendable {
     }
     let ordered = offsets.sorted()
     let median = ordered[(ordered.count - 1) / 2] + ordered[ordered.count / 2]
-    var chosen = 0
-    for i in offsets.indices
-    where abs(offsets[i] * 2 - median) < abs(offsets[chosen] * 2 - median) { chosen = i }
-    return best[chosen]
+    let distances: [Int64] = offsets.map { abs($0 * 2 - median) }
+    return zip(best, distances).min { $0.1 < $1.1 }?.0
   }
 
   /// Returns each node's clock bounds relative to `reference`, with nil for nodes that are not connected to it.
@@ -131,11 +129,7 @@ struct ClockOffsetSolver: Sendable {
 
   /// Returns the highest number of record matches that support an offset between this node and any other.
   private func votes(_ node: Int) -> Int {
-    var maxVotes = 0
-    for edge in edges where edge.first == node || edge.second == node {
-      maxVotes = max(maxVotes, edge.votes)
-    }
-    return maxVotes
+    edges.filter { $0.first == node || $0.second == node }.map(\.votes).max() ?? 0
   }
 }
 

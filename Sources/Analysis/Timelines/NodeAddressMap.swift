@@ -56,8 +56,7 @@ package struct NodeAddressMap: Sendable {
   init(_ facts: [NodeConfiguration]) {
     nodes = facts.map(\.id).sorted()
     named = Dictionary(
-      facts.filter { !$0.name.allSatisfy(\.isNumber) }.map { ($0.name, $0.id) },
-      uniquingKeysWith: { first, _ in first })
+      firstOf: facts.filter { !$0.name.allSatisfy(\.isNumber) }.map { ($0.name, $0.id) })
     let slots = Int(nodes.last?.rawValue ?? 0) + 1
     members = [[Member]](repeating: [], count: slots)
     claimed = ContiguousArray(repeating: false, count: slots)

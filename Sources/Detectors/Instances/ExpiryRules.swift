@@ -119,7 +119,7 @@ struct ExpiryRules: Detector {
     let key = InstanceOnNode(instance: event.instance, node: event.node)
     if let last = lastReported[key], event.at - last < oneRemoval { return }
     lastReported[key] = event.at
-    let silence = last == nil ? clusterState.silence(event) : nil
+    let silence = last == nil ? clusterState.clocks.silence(event) : nil
     if wakings.record(event, isAlive: isAlive, clusterState) { return }
     // Logs that are not written regularly do not show a sleep, but they do not exclude one either.
     if let silence, silence >= IdlePeriods.minDurationMs,

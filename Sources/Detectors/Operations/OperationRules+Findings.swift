@@ -389,9 +389,7 @@ extension OperationRules {
     return facts.finding(
       .writeNotForwarded, .warning, .likely, affected: [facts.span.node], variant: .delete)
   }
-}
 
-extension OperationRules {
   func stale(_ facts: OperationFacts, _ reads: [CauseAnalysis.StaleRead]) -> [Finding] {
     reads.prefix(3).map { read in
       facts.finding(

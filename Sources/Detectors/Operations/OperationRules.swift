@@ -438,9 +438,7 @@ package struct OperationRules: Detector {
     }
     return largest
   }
-}
 
-extension OperationRules {
   /// `owner-moved`: another node became responsible for the instance around the operation.
   ///
   /// The owner is a hash over the healthy members (`DistroMapper`), by service on 1.x and by ip:port later; what is

@@ -70,7 +70,7 @@ package struct NodeProblem: Sendable {
     }
 
     private static let firstCauses = Dictionary(
-      NodeCause.allCases.map { ($0.definition.kind, $0) }, uniquingKeysWith: { first, _ in first })
+      firstOf: NodeCause.allCases.map { ($0.definition.kind, $0) })
   }
 
   package var kind: Kind

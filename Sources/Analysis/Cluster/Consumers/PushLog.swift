@@ -125,9 +125,7 @@ package final class PushLog {
       }
     }
   }
-}
 
-extension PushLog {
   /// When a node first pushed a list after `time`; that for a new subscriber is built afresh, too.
   func firstList(of service: ServiceID, on node: NodeID, after time: Instant) -> Instant? {
     let joined = subscribers(of: service, on: node).map(\.period.from).filter { $0 > time }

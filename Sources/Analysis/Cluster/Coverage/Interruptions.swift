@@ -89,7 +89,9 @@ package final class Interruptions {
     guard index < losses.count else { return nil }
     let loss = losses[index].last { $0.log ?? log == log && $0.from < to && from < $0.until }
     if let loss { return (loss.reason, loss.until) }
-    return lastStall(on: node, from: from, to: to).map { (.stoodStill, $0.upperBound) }
+    let count = stalls[index].partitioningIndex { $0.from >= to }
+    guard count > 0, from < stalls[index][count - 1].until else { return nil }
+    return (.stoodStill, stalls[index][count - 1].until)
   }
 
   /// The periods for which a log lacks lines.
@@ -120,11 +122,4 @@ package final class Interruptions {
     stalls[Int(node.rawValue)].map { $0.from...max($0.from, $0.until) }
   }
 
-  /// The last time within a period for which a server stood still.
-  func lastStall(on node: NodeID, from: Instant, to: Instant) -> ClosedRange<Instant>? {
-    let own = stalls[Int(node.rawValue)]
-    let count = own.partitioningIndex { $0.from >= to }
-    guard count > 0, from < own[count - 1].until else { return nil }
-    return own[count - 1].from...own[count - 1].until
-  }
 }

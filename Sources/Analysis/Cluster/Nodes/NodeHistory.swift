@@ -116,10 +116,14 @@ package struct NodeHistory {
 
   /// The time from the node's first line until it served, if its logs begin with a start.
   var firstStart: Range<Instant>? {
-    guard let start = downtime(from: .distantPast, asOf: cluster.now),
-      start.lowerBound == .distantPast, let first = state.firstSeen, first <= start.upperBound
+    guard let up = endOfFirstStart(asOf: cluster.now), let first = state.firstSeen, first <= up
     else { return nil }
-    return first..<start.upperBound
+    return first..<up
+  }
+
+  private func endOfFirstStart(asOf now: Instant) -> Instant? {
+    let first = downtime(from: .distantPast, asOf: now)
+    return first?.lowerBound == .distantPast ? first?.upperBound : nil
   }
 
   private func end(of problem: NodeProblem) -> Instant {
@@ -135,10 +139,8 @@ package struct NodeHistory {
           Absence(reason: reason, from: from, to: to, since: from == .distantPast ? nil : from))
       }
     }
-    if let start = downtime(from: .distantPast, asOf: moment), start.lowerBound == .distantPast,
-      start.upperBound < .distantFuture
-    {
-      add(.down, from: .distantPast, to: start.upperBound)
+    if let up = endOfFirstStart(asOf: moment), up < .distantFuture {
+      add(.down, from: .distantPast, to: up)
     }
     for restart in restarts { add(.down, from: restart.lowerBound, to: restart.upperBound) }
     for problem in problems where problem.isUnresponsive || problem.signs[.isAbsent] == true {
@@ -161,11 +163,7 @@ package struct NodeHistory {
 
   /// The time from which the node served and its logs show that; the distant future if they never do.
   package var begin: Instant {
-    let first = cluster.coverage.firstLine(of: node)
-    guard let start = downtime(from: .distantPast, asOf: cluster.now),
-      start.lowerBound == .distantPast
-    else { return first }
-    return start.upperBound
+    endOfFirstStart(asOf: cluster.now) ?? cluster.coverage.firstLine(of: node)
   }
 
   package func isMember(at moment: Instant) -> Bool { cluster.wasMember(node, at: moment) }

@@ -31,8 +31,7 @@ package struct RecentRegistrations: Sendable {
   }
 
   mutating func expire(before limit: Instant) {
-    var cut = 0
-    while cut < rows.count, rows[cut].ended < limit { cut += 1 }
+    let cut = rows.firstIndex { $0.ended >= limit } ?? rows.count
     guard cut > 0 else { return }
     for row in rows[..<cut] {
       guard var list = byInstance[row.instance] else { continue }

@@ -4,7 +4,7 @@ package import Primitives
 extension ServiceReplay {
   func push(_ observation: ServiceObservation, _ names: SymbolTable) {
     confirmStale(before: observation.at, names)
-    recordList(observation)
+    if recordsHistory { lists.append(observation) }
     let before = state.delivered
     let (revisionCount, sharedCount) = (revisions.count, sharedRevisions.count)
     let firstChange = before == -2 ? applyFirstList(observation) : 0

@@ -128,11 +128,6 @@ package final class ServiceReplay {
   /// Moves the updated state back to the caller.
   func swapOut(_ state: inout ServiceView.State) { swap(&self.state, &state) }
 
-  /// Records a pushed list, if history is being recorded.
-  func recordList(_ list: ServiceObservation) {
-    if recordsHistory { lists.append(list) }
-  }
-
   func apply(_ observation: ServiceObservation, _ names: SymbolTable) {
     switch observation.kind {
     case .add: add(observation, names)

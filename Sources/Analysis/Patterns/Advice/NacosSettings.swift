@@ -4,9 +4,7 @@
 ///
 /// The names from 3.3 on are those of its manual (System parameters, Plugin migration).
 package enum NacosSettings {
-  package static let all = [renamed, unchanged].reduce(into: [String: NacosTerm]()) {
-    $0.merge($1) { first, _ in first }
-  }
+  package static let all = renamed.merging(unchanged) { first, _ in first }
 
   private static let renamed: [String: NacosTerm] = [
     "mysql-schema": NacosTerm("mysql-schema.sql")
