@@ -68,7 +68,6 @@ struct FlappingTracker: Sendable {
     _ leaving: RecentEvents.InstanceDeparture, minCount least: Int64, within apart: Int64,
     _ clusterState: ClusterState
   ) {
-    // Connections through a proxy whose host no line shows may all be different providers.
     let key = FlappingTracker.key(leaving)
     let index = Int(seriesIndices.find(key)) - 1
     guard index >= 0, leaving.at - series[index].last <= apart else {

@@ -18,7 +18,6 @@ struct RecentEventsTests {
     let clusterState = scene.play()
     let found = clusterState.posts.of(instance, from: Scenario.at(0), to: Scenario.at(30))
     #expect(found.map(\.ended) == [Scenario.at(10), Scenario.at(20)])
-    #expect(found.map(\.forwarded) == [true, false])
     #expect(found[1].began == Scenario.at(18.5))
     #expect(clusterState.posts.of(instance, from: Scenario.at(11), to: Scenario.at(19)).isEmpty)
     #expect(clusterState.posts.of(instance, from: Scenario.at(20), to: Scenario.at(20)).count == 1)

@@ -121,5 +121,4 @@ package final class Interruptions {
   package func stalls(on node: NodeID) -> [ClosedRange<Instant>] {
     stalls[Int(node.rawValue)].map { $0.from...max($0.from, $0.until) }
   }
-
 }
