@@ -1840,7 +1840,7 @@ WordingDrops:
   andEmpty: {en: '{what}, {count} {count|service|services} empty', zh: '{what}，{count} 个服务无可用实例'}
   isEmptySince: {en: '{name} has no instance (since {time}).', zh: '{name} 无可用实例（自 {time} 起）。'}
 
-WordingMechanism:
+Facts.WrongListing.Mechanism:
   oldConnection: {en: 'a copy of its old connection kept it listed', zh: '旧连接的副本使它留在列表中'}
   offlineNotReceived: {en: 'the change of its offline state did not arrive', zh: '上下线状态没有同步过来'}
   removalNotReceived: {en: 'its removal did not arrive', zh: '注销没有同步过来'}

@@ -1649,9 +1649,7 @@ package struct WordingDrops: MessageArgument, Hashable {
   package static func `isEmptySince`(name: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} has no instance (since {time}).", "{name} 无可用实例（自 {time} 起）。"), ["name": name.message, "time": time.message])) }
 }
 
-package enum WordingMechanism: String, CaseIterable, Sendable { case `oldConnection`, `offlineNotReceived`, `removalNotReceived`, `registrationNotReceived`, `cameBack`, `requestFailed`, `droppedWhileAlive`, `notLoaded`, `unknown`, `deadConnection`, `copyFailed`, `registrationFailed`, `oldStore` }
-
-extension WordingMechanism: MessageArgument {
+extension Facts.WrongListing.Mechanism: MessageArgument {
   package var message: Message {
     switch self {
     case .`oldConnection`: return Message(generated: Bilingual("a copy of its old connection kept it listed", "旧连接的副本使它留在列表中"))

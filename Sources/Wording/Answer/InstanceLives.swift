@@ -100,7 +100,7 @@ struct InstanceLives: SectionBuilder {
     let nodes = wording.enumeration(rows.map(\.node))
     let period = wording.period(rows.interval, isOver: rows[0].isOver)
     let time = wording.lasting(rows.byNode.map(\.milliseconds))
-    let why = WordingMechanism(rows[0].mechanism)
+    let why = rows[0].mechanism
     let text = words(
       rows[0].kind == .stale
         ? WordingHarm.stale(nodes: nodes, period: period, time: time, why: why)
@@ -167,26 +167,5 @@ struct InstanceLives: SectionBuilder {
       return words(WordingStatusTable.stateOnSince(nodes: nodes, state: state, time: time))
     }
     return line(on: row.subject, clauses.joined(separator: words.semicolon))
-  }
-}
-
-extension WordingMechanism {
-  init(_ mechanism: Facts.WrongListing.Mechanism) {
-    self =
-      switch mechanism {
-      case .oldConnection: .oldConnection
-      case .offlineNotReceived: .offlineNotReceived
-      case .removalNotReceived: .removalNotReceived
-      case .registrationNotReceived: .registrationNotReceived
-      case .cameBack: .cameBack
-      case .requestFailed: .requestFailed
-      case .droppedWhileAlive: .droppedWhileAlive
-      case .notLoaded: .notLoaded
-      case .deadConnection: .deadConnection
-      case .copyFailed: .copyFailed
-      case .registrationFailed: .registrationFailed
-      case .oldStore: .oldStore
-      case .unknown: .unknown
-      }
   }
 }

@@ -56,7 +56,7 @@ package struct DelayWording: SectionBuilder {
     // These only repeat that the change was late.
     case nil, .unknown, .offlineNotReceived, .removalNotReceived, .registrationNotReceived:
       return nil
-    case let mechanism?: return words(WordingMechanism(mechanism))
+    case let mechanism?: return words(mechanism)
     }
   }
 

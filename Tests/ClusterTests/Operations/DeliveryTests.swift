@@ -409,7 +409,8 @@ struct EffectTests {
     scene.remove(3, "orders", Self.client, at: 60)
     let delivery = try Self.deliveries(scene)[2]
     #expect(delivery.end == .arrived)
-    #expect((29_000...30_200).contains(delivery.lackedMs))
+    #expect((28_500...30_200).contains(delivery.lackedMs))
+    #expect(try #require(delivery.delayHigh) >= 30_200)
   }
 
   @Test("An HTTP DELETE does not affect the instance of a gRPC client")

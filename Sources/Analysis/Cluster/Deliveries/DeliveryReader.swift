@@ -80,9 +80,11 @@ private struct DeliveryReader {
     let wait = wait(from: first, lacked: served.map(lacks) == true)
     var delivery = wait.last.map { outcome(at: $0, wait) } ?? outstanding(wait)
     delivery.reconnectedAt = wait.reconnectedAt
-    // The silence of search results shows nothing.
-    let restsOnSilence = delivery.end == .missing && !cluster.hasRoutineLines
-    return restsOnSilence ? Delivery(node, .unknown, .noLog) : delivery
+    guard !cluster.hasRoutineLines else { return delivery }
+    // Search results show neither that a line is missing, nor which instance changed the size of a late list.
+    let isNamed = delivery.to != nil && delivery.basis != .pushGap
+    let isGuess = delivery.end == .missing || delivery.lackedMs > Tolerance.usualSync && !isNamed
+    return isGuess ? Delivery(node, .unknown, .noLog) : delivery
   }
 
   /// True if the node is owed a change that no node has shown.
