@@ -16,11 +16,12 @@ package struct LazyJSONValue: Sendable {
   /// - Complexity: O(n)
   /// - Throws: `JSONError` with the offset at which the document is truncated or has trailing data.
   package init(_ bytes: [UInt8]) throws(JSONError) {
-    let start = Self.skipWhitespace(bytes.span, 0)
-    let end = try Self.end(bytes.span, start)
-    let rest = Self.skipWhitespace(bytes.span, end)
-    guard rest == bytes.count else { throw Self.error(rest, "more than one document") }
-    self.init(bytes, start..<end)
+    let range = try Self.scan(bytes.indices) { scanner throws(JSONScanner.Failure) in
+      let range = try scanner.value(in: bytes.span)
+      guard scanner.peek(in: bytes.span) == nil else { throw .trailingData }
+      return range
+    }
+    self.init(bytes, range)
   }
 
   private init(_ bytes: [UInt8], _ range: Range<Int>) {
@@ -37,9 +38,9 @@ package struct LazyJSONValue: Sendable {
   /// The text of a string; nil for anything else.
   /// - Complexity: O(its bytes)
   package var string: String? {
-    guard range.count > 1, bytes[range.lowerBound] == Self.quote else { return nil }
+    guard range.count > 1, bytes[range.lowerBound] == UInt8(ascii: "\"") else { return nil }
     let text = bytes[range.lowerBound + 1..<range.upperBound - 1]
-    if !text.contains(Self.backslash) { return String(decoding: text, as: UTF8.self) }
+    if !text.contains(UInt8(ascii: "\\")) { return String(decoding: text, as: UTF8.self) }
     return (try? value())?.string
   }
 
@@ -50,8 +51,7 @@ package struct LazyJSONValue: Sendable {
   /// - Throws: `JSONError` if the value is not an object.
   package func members(_ keys: [StaticString]) throws(JSONError) -> [LazyJSONValue?] {
     var found = [LazyJSONValue?](repeating: nil, count: keys.count)
-    try forEachMember { key, value in
-      let name = key.lowerBound + 1..<key.upperBound - 1
+    try forEachMember { name, value in
       let position = keys.firstIndex { ByteSearch.equals(bytes.span.extracting(name), $0) }
       if let position, found[position] == nil { found[position] = LazyJSONValue(bytes, value) }
     }
@@ -62,24 +62,17 @@ package struct LazyJSONValue: Sendable {
   /// - Throws: `JSONError` if the value is not an object.
   package func entries() throws(JSONError) -> [(key: LazyJSONValue, value: LazyJSONValue)] {
     var found: [(key: LazyJSONValue, value: LazyJSONValue)] = []
-    try forEachMember { found.append((LazyJSONValue(bytes, $0), LazyJSONValue(bytes, $1))) }
+    try forEachMember { name, value in
+      let quoted = name.lowerBound - 1..<name.upperBound + 1
+      found.append((LazyJSONValue(bytes, quoted), LazyJSONValue(bytes, value)))
+    }
     return found
   }
 
-  /// Passes the range of each key, with its quotes, and of its value to `body`.
+  /// Passes the range of each key, without its quotes, and of its value to `body`.
   private func forEachMember(_ body: (Range<Int>, Range<Int>) -> Void) throws(JSONError) {
-    let span = bytes.span
-    try walk("an object", open: 0x7B, close: 0x7D) { (start: Int) throws(JSONError) in
-      guard span[start] == Self.quote else { throw Self.error(start, "a key is missing") }
-      let endOfKey = try Self.end(span, start)
-      let colon = Self.skipWhitespace(span, endOfKey)
-      guard colon < span.count, span[colon] == 0x3A else {
-        throw Self.error(colon, "':' is missing")
-      }
-      let value = Self.skipWhitespace(span, colon + 1)
-      let end = try Self.end(span, value)
-      body(start..<endOfKey, value..<end)
-      return end
+    try Self.scan(range) { scanner throws(JSONScanner.Failure) in
+      try scanner.members(in: bytes.span, body)
     }
   }
 
@@ -88,65 +81,21 @@ package struct LazyJSONValue: Sendable {
   /// - Throws: `JSONError` if the value is not an array.
   package func elements() throws(JSONError) -> [LazyJSONValue] {
     var found: [LazyJSONValue] = []
-    let span = bytes.span
-    try walk("an array", open: 0x5B, close: 0x5D) { (start: Int) throws(JSONError) in
-      let end = try Self.end(span, start)
-      found.append(LazyJSONValue(bytes, start..<end))
-      return end
+    try Self.scan(range) { scanner throws(JSONScanner.Failure) in
+      try scanner.elements(in: bytes.span) { found.append(LazyJSONValue(bytes, $0)) }
     }
     return found
   }
 
-  /// Iterates over an object or array; `part` receives each element's start offset and returns its end offset.
-  private func walk(
-    _ what: String, open: UInt8, close: UInt8, _ part: (Int) throws(JSONError) -> Int
-  ) throws(JSONError) {
-    let span = bytes.span
-    guard span[range.lowerBound] == open else {
-      throw Self.error(range.lowerBound, "\(what) was expected")
-    }
-    let last = range.upperBound - 1
-    var position = Self.skipWhitespace(span, range.lowerBound + 1)
-    while position < last {
-      position = Self.skipWhitespace(span, try part(position))
-      if position == last { break }
-      guard position < last, span[position] == 0x2C else {
-        throw Self.error(position, "',' is missing")
-      }
-      position = Self.skipWhitespace(span, position + 1)
-    }
-    guard position == last, span[last] == close else {
-      throw Self.error(position, "\(what) does not end as it began")
-    }
-  }
-}
-
-// Skipping to the end of a value, which is all the processing that most bytes get.
-extension LazyJSONValue {
-  private static let quote: UInt8 = 0x22
-  private static let backslash: UInt8 = 0x5C
-
-  private static func error(_ offset: Int, _ reason: String) -> JSONError {
-    JSONError(reason: "\(reason) at byte \(offset)")
-  }
-
-  /// The offset of the first non-whitespace byte at or after `start`.
-  private static func skipWhitespace(_ bytes: borrowing Span<UInt8>, _ start: Int) -> Int {
-    var position = start
-    while position < bytes.count, bytes[position] <= 0x20 { position += 1 }
-    return position
-  }
-
-  /// The offset just after the value that begins at `start`.
-  private static func end(_ bytes: borrowing Span<UInt8>, _ start: Int) throws(JSONError) -> Int {
-    do throws(JSONScanner.Failure) {
-      return try JSONScanner.valueEnd(in: bytes, at: start, limit: bytes.count)
+  /// Runs `read` on `range`, and adds the offset to a failure.
+  private static func scan<Value>(
+    _ range: Range<Int>, _ read: (inout JSONScanner) throws(JSONScanner.Failure) -> Value
+  ) throws(JSONError) -> Value {
+    var scanner = JSONScanner(from: range.lowerBound, to: range.upperBound)
+    do {
+      return try read(&scanner)
     } catch {
-      switch error {
-      case .missingValue: throw Self.error(start, "a value is missing")
-      case .endsInString: throw Self.error(bytes.count, "the document ends inside a text")
-      case .endsEarly: throw Self.error(bytes.count, "the document ends early")
-      }
+      throw JSONError(reason: "\(error.rawValue) at byte \(scanner.at)")
     }
   }
 }

@@ -168,7 +168,7 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
       return .wrapped(kind)
     }
     if let stamp = CollectorFormat.timestamp.parsePrefix(of: line) {
-      let rest = line[JSONLineReader.skipWhitespace(line, from: stamp.text)...]
+      let rest = line[stamp.text...].drop(while: " \t\r".utf8.contains)
       if LogLineKind.hasTimestamp(rest) || CollectorFormat(around: rest, layers: layers - 1) != nil
       {
         return .wrapped(.timestamp)
@@ -179,7 +179,7 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
       return isExact ? .wrapped(.timestamp) : .unclear
     }
     if let stamp = CollectorFormat.desktop.parsePrefix(of: line) {
-      let rest = line[JSONLineReader.skipWhitespace(line, from: stamp.text)...]
+      let rest = line[stamp.text...].drop(while: " \t\r".utf8.contains)
       // No layout puts a date before the lines of a stack trace.
       if LogLineKind.hasTimestamp(rest) || StackTrace.continues(rest) { return .wrapped(.desktop) }
     }

@@ -63,43 +63,35 @@ enum JSONLineReader {
     return digits.reduce(0) { $0 << 4 | UInt16($1.hexValue ?? 0) }
   }
 
-  /// Calls `body` with the name and value index of each member of a JSON object.
+  /// Calls `body` with the name and value of each member of a JSON object.
   ///
   /// - Returns: Whether the line is a single object. Nested values are not validated.
   /// - Complexity: O(`line.count`)
   static func members(
-    of line: ArraySlice<UInt8>, _ body: (_ name: ArraySlice<UInt8>, _ value: Int) -> Void
+    of line: ArraySlice<UInt8>,
+    _ body: (_ name: ArraySlice<UInt8>, _ value: ArraySlice<UInt8>) -> Void
   ) -> Bool {
-    var i = skipWhitespace(line, from: line.startIndex)
-    guard i < line.endIndex, line[i] == UInt8(ascii: "{") else { return false }
-    i = skipWhitespace(line, from: i + 1)
-    while i < line.endIndex {
-      guard line[i] == UInt8(ascii: "\""), let nameEnd = valueEnd(line, at: i) else { return false }
-      let colon = skipWhitespace(line, from: nameEnd)
-      guard colon < line.endIndex, line[colon] == UInt8(ascii: ":") else { return false }
-      let value = skipWhitespace(line, from: colon + 1)
-      guard let end = valueEnd(line, at: value) else { return false }
-      body(line[(i + 1)..<(nameEnd - 1)], value)
-      i = skipWhitespace(line, from: end)
-      guard i < line.endIndex else { return false }
-      if line[i] == UInt8(ascii: "}") { return skipWhitespace(line, from: i + 1) == line.endIndex }
-      guard line[i] == UInt8(ascii: ",") else { return false }
-      i = skipWhitespace(line, from: i + 1)
+    var scanner = JSONScanner(to: line.count, .lenient)
+    do {
+      try scanner.members(in: line.span) { body(slice($0, of: line), slice($1, of: line)) }
+    } catch {
+      return false
     }
-    return false
+    return scanner.peek(in: line.span) == nil
   }
 
-  /// Returns the end index of the value at `at`, matching brackets without parsing nested values.
-  static func valueEnd(_ line: ArraySlice<UInt8>, at: Int) -> Int? {
-    let rest = line[at...]
-    let count = try? JSONScanner.valueEnd(in: rest.span, at: 0, limit: rest.count, .lenient)
-    return count.map { at + $0 }
+  /// Calls `body` with each of a sequence of JSON values with optional commas, up to the first that has no end.
+  static func values(in text: ArraySlice<UInt8>, _ body: (ArraySlice<UInt8>) -> Void) {
+    var scanner = JSONScanner(to: text.count, .lenient)
+    while let value = try? scanner.value(in: text.span) {
+      body(slice(value, of: text))
+      _ = scanner.skip(",", in: text.span)
+    }
   }
 
-  /// Returns the first non-whitespace index at or after `from`.
-  static func skipWhitespace(_ line: ArraySlice<UInt8>, from: Int) -> Int {
-    var i = from
-    while i < line.endIndex, line[i] == 0x20 || line[i] == 0x09 || line[i] == 0x0D { i += 1 }
-    return i
+  /// The scanner counts from 0, while a slice has the indices of its array.
+  private static func slice(_ offsets: Range<Int>, of text: ArraySlice<UInt8>) -> ArraySlice<UInt8>
+  {
+    text[(text.startIndex + offsets.lowerBound)..<(text.startIndex + offsets.upperBound)]
   }
 }

@@ -138,31 +138,31 @@ package struct JSONLogLine: Sendable {
   }
 
   private mutating func parseFields(_ object: ArraySlice<UInt8>, name: String, depth: Int) -> Bool {
-    JSONLineReader.members(of: object) { key, at in
+    JSONLineReader.members(of: object) { key, value in
       let path = name + String(decoding: key, as: UTF8.self)
       switch JSONLogLine.roles[path] {
       case nil: break
-      case .holder: descend(object, at, "", depth)
-      case .named: descend(object, at, path + ".", depth)
+      case .holder: descend(value, "", depth)
+      case .named: descend(value, path + ".", depth)
       case .date(let rank):
-        guard rank < ranks.date, let text = JSONLogLine.text(object, at) else { break }
+        guard rank < ranks.date, let text = JSONLogLine.text(value) else { break }
         (date, ranks.date) = (text, rank)
       case .level(let rank):
-        guard rank < ranks.level, let text = JSONLogLine.text(object, at) else { break }
+        guard rank < ranks.level, let text = JSONLogLine.text(value) else { break }
         (level, ranks.level) = (text, rank)
       case .message(let rank):
         // ECS has an object of this name.
-        if path == "log", object[at] == UInt8(ascii: "{") { descend(object, at, "log.", depth) }
-        guard let text = JSONLogLine.text(object, at) else { break }
+        if path == "log", value.first == UInt8(ascii: "{") { descend(value, "log.", depth) }
+        guard let text = JSONLogLine.text(value) else { break }
         let rank = JSONLogLine.hasTimestamp(text) ? rank - 100 : text.isEmpty ? rank + 100 : rank
         if rank < ranks.message { (message, ranks.message) = (text, rank) }
-      case .trace: trace = JSONLogLine.text(object, at) ?? trace
+      case .trace: trace = JSONLogLine.text(value) ?? trace
       case .logStream:
-        let name = JSONLogLine.text(object, at)?.map { $0 == 0x2F ? UInt8(ascii: "-") : $0 }
+        let name = JSONLogLine.text(value)?.map { $0 == 0x2F ? UInt8(ascii: "-") : $0 }
         if writer.isEmpty, let name, JSONLogLine.isName(name) { writer = name }
       case .writer(let rank):
-        if object[at] == UInt8(ascii: "{") { descend(object, at, path + ".", depth) }
-        guard rank < ranks.writer, let text = JSONLogLine.text(object, at),
+        if value.first == UInt8(ascii: "{") { descend(value, path + ".", depth) }
+        guard rank < ranks.writer, let text = JSONLogLine.text(value),
           JSONLogLine.isName(text)
         else { break }
         (writer, ranks.writer) = (text, rank)
@@ -170,14 +170,9 @@ package struct JSONLogLine: Sendable {
     }
   }
 
-  private mutating func descend(
-    _ object: ArraySlice<UInt8>, _ at: Int, _ name: String, _ depth: Int
-  ) {
-    guard depth < JSONLogLine.maxFieldDepth, let end = JSONLineReader.valueEnd(object, at: at)
-    else {
-      return
-    }
-    _ = parseFields(object[at..<end], name: name, depth: depth + 1)
+  private mutating func descend(_ value: ArraySlice<UInt8>, _ name: String, _ depth: Int) {
+    guard depth < JSONLogLine.maxFieldDepth else { return }
+    _ = parseFields(value, name: name, depth: depth + 1)
   }
 
   /// Whether `text` is a plausible pod, container or host name.
@@ -186,22 +181,21 @@ package struct JSONLogLine: Sendable {
       && text.allSatisfy { ($0 | 0x20).isLetter || $0.isDigit || ".-_".utf8.contains($0) }
   }
 
-  /// Decodes the string at `at`, or the first array element there, since Kibana wraps every field in an array.
-  private static func text(_ object: ArraySlice<UInt8>, _ at: Int) -> [UInt8]? {
-    var at = at
-    if at < object.endIndex, object[at] == UInt8(ascii: "[") {
-      at = JSONLineReader.skipWhitespace(object, from: at + 1)
-      if at < object.endIndex, object[at].isDigit { return bytes(object, at) }
+  /// Decodes a string, or the first element of an array, since Kibana wraps every field in an array.
+  private static func text(_ value: ArraySlice<UInt8>) -> [UInt8]? {
+    var value = value
+    if value.first == UInt8(ascii: "[") {
+      value = value.dropFirst().dropLast().drop { $0 <= 0x20 }
+      if value.first?.isDigit == true { return bytes(value) }
     }
     var text: [UInt8] = []
-    return JSONLineReader.string(object, at: at, into: &text) == nil ? nil : text
+    return JSONLineReader.string(value, at: value.startIndex, into: &text) == nil ? nil : text
   }
 
-  /// Decodes an array of byte values, which journald uses for text with control characters.
-  private static func bytes(_ object: ArraySlice<UInt8>, _ at: Int) -> [UInt8]? {
+  /// Decodes a list of byte values, which journald uses for text with control characters.
+  private static func bytes(_ numbers: ArraySlice<UInt8>) -> [UInt8]? {
     var text: [UInt8] = []
-    guard let end = object[at...].firstIndex(of: UInt8(ascii: "]")) else { return nil }
-    for number in object[at..<end].split(separator: UInt8(ascii: ",")) {
+    for number in numbers.split(separator: UInt8(ascii: ",")) {
       let digits = number.filter { $0 != 0x20 }
       guard digits.count < 4, digits.allSatisfy(\.isDigit),
         let byte = UInt8(String(decoding: digits, as: UTF8.self))
@@ -227,59 +221,35 @@ extension JSONLogLine {
   /// - Complexity: O(`documents.count` × depth)
   package static func all(in documents: ArraySlice<UInt8>) -> [JSONLogLine] {
     var found: [JSONLogLine] = []
-    collect(all: documents, depth: 0, &found)
+    JSONLineReader.values(in: documents) { collect($0, depth: 0, &found) }
     return found
   }
 
   /// The maximum document depth searched; search results have their lines at the sixth level.
   private static let maxDocumentDepth = 10
 
-  /// Collects the log lines from a sequence of JSON values with optional commas.
-  private static func collect(
-    all values: ArraySlice<UInt8>, depth: Int, _ found: inout [JSONLogLine]
-  ) {
-    var at = JSONLineReader.skipWhitespace(values, from: values.startIndex)
-    while at < values.endIndex, let end = collect(values, at, depth: depth, &found) {
-      at = JSONLineReader.skipWhitespace(values, from: end)
-      if at < values.endIndex, values[at] == UInt8(ascii: ",") {
-        at = JSONLineReader.skipWhitespace(values, from: at + 1)
-      }
-    }
-  }
-
-  /// Collects the log lines from the JSON value at `at` and returns its end index.
-  private static func collect(
-    _ text: ArraySlice<UInt8>, _ at: Int, depth: Int, _ found: inout [JSONLogLine]
-  ) -> Int? {
-    guard at < text.endIndex, depth < maxDocumentDepth else { return nil }
-    switch text[at] {
+  /// Collects the log lines from one JSON value.
+  private static func collect(_ value: ArraySlice<UInt8>, depth: Int, _ found: inout [JSONLogLine])
+  {
+    guard depth < maxDocumentDepth else { return }
+    switch value.first {
     case UInt8(ascii: "{"):
-      guard let end = JSONLineReader.valueEnd(text, at: at) else { return nil }
-      let object = text[at..<end]
-      let line = JSONLogLine(members: object)
+      let line = JSONLogLine(members: value)
       if line.ranks.message < .max {
         if !line.message.isEmpty { found.append(line) }
       } else {
         let first = found.count
-        _ = JSONLineReader.members(of: object) { _, value in
-          _ = collect(object, value, depth: depth + 1, &found)
-        }
+        _ = JSONLineReader.members(of: value) { collect($1, depth: depth + 1, &found) }
         // Loki names the pod once for all lines of a stream.
         for i in found.indices[first...] where found[i].writer.isEmpty {
           found[i].writer = line.writer
         }
       }
-      return end
     case UInt8(ascii: "["):
-      guard let end = JSONLineReader.valueEnd(text, at: at) else { return nil }
-      collect(all: text[(at + 1)..<(end - 1)], depth: depth + 1, &found)
-      return end
-    case UInt8(ascii: "\""):
-      var line: [UInt8] = []
-      let end = JSONLineReader.string(text, at: at, into: &line)
-      if hasTimestamp(line) { found.append(JSONLogLine(alone: line)) }
-      return end
-    default: return JSONLineReader.valueEnd(text, at: at)
+      let elements = value.dropFirst().dropLast()
+      JSONLineReader.values(in: elements) { collect($0, depth: depth + 1, &found) }
+    default:
+      if let line = text(value), hasTimestamp(line) { found.append(JSONLogLine(alone: line)) }
     }
   }
 }
