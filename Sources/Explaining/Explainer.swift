@@ -215,15 +215,3 @@ struct TruncatedLineMatcher {
     matcher.matches(index, record: ByteRange(0, line.count), in: line.span)
   }
 }
-
-extension RecordFramer {
-  /// Calls `fill` with as many of the bytes as one read holds, and returns their count.
-  @discardableResult
-  package mutating func load(_ bytes: ArraySlice<UInt8>) -> Int {
-    unsafe fill { (free) -> Int in
-      let part = bytes.prefix(free.count)
-      unsafe free.copyBytes(from: part)
-      return part.count
-    }
-  }
-}

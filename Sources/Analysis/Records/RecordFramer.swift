@@ -98,6 +98,16 @@ package struct RecordFramer: ~Copyable, Sendable {
     return count
   }
 
+  /// Calls `fill` with as many of the bytes as one read holds, and returns their count.
+  @discardableResult
+  package mutating func load(_ bytes: ArraySlice<UInt8>) -> Int {
+    unsafe fill { (free) -> Int in
+      let part = bytes.prefix(free.count)
+      unsafe free.copyBytes(from: part)
+      return part.count
+    }
+  }
+
   /// Splits the bytes from the last `fill`, which start at `offset` of `file`, into `batch.records`.
   ///
   /// A jump to another file or offset ends the pending record.

@@ -1,5 +1,4 @@
 import Analysis
-import Explaining
 import Input
 import Primitives
 
