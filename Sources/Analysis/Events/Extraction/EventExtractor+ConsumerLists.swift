@@ -163,7 +163,7 @@ extension EventExtractor {
   private mutating func readListLine(
     _ kind: EventKind, _ record: Record, in buffer: Span<UInt8>, _ names: SymbolTable
   ) -> ListLine? {
-    var key = captured.service.exists ? captured.service : captured.name
+    var key = captured[.service].exists ? captured[.service] : captured.name
     guard key.exists else { return nil }
     var line = ListLine(template: event(kind, record, in: buffer), clusters: [])
     if let group = ByteSearch.find("@@", in: buffer, range: key),
@@ -176,10 +176,11 @@ extension EventExtractor {
       key = ByteRange(Int(key.start), end)
     }
     let service = cache.service(
-      namespace: captured.namespace, group: captured.group, name: key, in: buffer, names: names)
+      namespace: captured[.namespace], group: captured[.group], name: key, in: buffer, names: names)
     guard !service.isNone else { return nil }
     line.template.service = service
-    var scanner = InstanceJSONScanner(from: Int(captured.json.start), to: Int(captured.json.end))
+    var scanner = InstanceJSONScanner(
+      from: Int(captured[.json].start), to: Int(captured[.json].end))
     for found in scanner.array(in: buffer) {
       let address = cache.address(ip: found.ip, port: found.port, in: buffer, names: names)
       guard !address.isNone else { continue }

@@ -319,7 +319,7 @@ extension EventExtractor {
     event.service = named.service
     let address = address(in: buffer, names)
     if !address.isNone { event.instance = names.instance(event.service, address) }
-    if captured.json.exists {
+    if captured[.json].exists {
       // Use a copy, because the JSON also sets fields that mean something else in an error event.
       var whole = event
       fillInstanceJSON(&whole, in: buffer, names: names)

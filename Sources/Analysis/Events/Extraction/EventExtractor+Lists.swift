@@ -60,7 +60,7 @@ extension EventExtractor {
 
   /// Stores the weight change in an `{IP-UPDATED}` line, which names no namespace.
   mutating func storeWeightChange(_ record: Record, in buffer: Span<UInt8>, names: SymbolTable) {
-    let text = (Int(captured.json.start)..<Int(captured.json.end)).map { buffer[$0] }
+    let text = (Int(captured[.json].start)..<Int(captured[.json].end)).map { buffer[$0] }
     guard let groups = Self.weightChange.match(text[...]), let old = groups[1], let new = groups[2],
       let address = addresses(in: buffer, names: names).first,
       pendingWeights.count < Self.maxPending
@@ -103,18 +103,19 @@ extension EventExtractor {
 
   private mutating func listService(in buffer: Span<UInt8>, names: SymbolTable) -> ServiceID {
     cache.service(
-      namespace: captured.namespace, group: captured.group, name: captured.service, in: buffer,
+      namespace: captured[.namespace], group: captured[.group], name: captured[.service],
+      in: buffer,
       names: names)
   }
 
   /// Returns the distinct `ip:port` addresses in the captured instance list, in order.
   /// - Complexity: O(bytes of the list)
   private func addresses(in buffer: Span<UInt8>, names: SymbolTable) -> [AddressID] {
-    guard captured.json.exists else { return [] }
+    guard captured[.json].exists else { return [] }
     var found: [AddressID] = []
     var seen: Set<AddressID> = []
-    var start = Int(captured.json.start)
-    let end = Int(captured.json.end)
+    var start = Int(captured[.json].start)
+    let end = Int(captured[.json].end)
     while start < end {
       while start < end, buffer[start] == UInt8(ascii: " ") { start += 1 }
       var stop = start
@@ -152,7 +153,7 @@ extension EventExtractor {
     _ record: Record, in buffer: Span<UInt8>, names: SymbolTable, into events: inout EventBatch
   ) {
     let (service, flags) = EventExtractor.service(
-      ofDatum: captured.key, [], in: buffer, &cache, names)
+      ofDatum: captured[.key], [], in: buffer, &cache, names)
     guard !service.isNone else { return }
     let key = UInt64(service.rawValue) << 1 | (flags.contains(.persistent) ? 1 : 0)
     // The capture ends with the first line; so does the JSON.
@@ -175,8 +176,9 @@ extension EventExtractor {
   private mutating func readDatum(
     _ service: ServiceID, in buffer: Span<UInt8>, names: SymbolTable
   ) -> [DatumInstanceState]? {
-    guard captured.json.exists else { return nil }
-    var scanner = InstanceJSONScanner(from: Int(captured.json.start), to: Int(captured.json.end))
+    guard captured[.json].exists else { return nil }
+    var scanner = InstanceJSONScanner(
+      from: Int(captured[.json].start), to: Int(captured[.json].end))
     guard scanner.openList(in: buffer) else { return nil }
     var entries: [DatumInstanceState] = []
     while let found = scanner.next(in: buffer) {

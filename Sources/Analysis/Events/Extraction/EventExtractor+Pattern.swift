@@ -22,12 +22,12 @@ extension EventExtractor {
     case .datum: emitDatum(record, in: buffer, names: names, into: &events)
     case .instanceList: emitList(record, in: buffer, names: names, into: &events)
     case .unlisted: emitUnlisted(record, in: buffer, names: names, into: &events)
-    case .datumWeight where captured.json.exists:
+    case .datumWeight where captured[.json].exists:
       storeWeightChange(record, in: buffer, names: names)
     case .checksumRepair: emitRepairs(record, in: buffer, names: names, into: &events)
     case .version: emitVersion(record, in: buffer, names: names, into: &events)
     case .changeChecked: emitChecked(record, in: buffer, names: names, into: &events)
-    case _ where entry.kind.isOfConsumerList && captured.json.exists:
+    case _ where entry.kind.isOfConsumerList && captured[.json].exists:
       emitConsumerList(entry, record, in: buffer, names: names, into: &events)
     default:
       // A restarted node has no data, so do not compare its first datum with earlier ones.
@@ -60,15 +60,15 @@ extension EventExtractor {
           ByteSearch.find("BatchInstancePublishInfo", in: buffer, range: record.bytes) == nil
           ? 0 : 1
       }
-      if captured.keys.exists {
+      if captured[.keys].exists {
         // One event for each list of the message: they share evidence and digest.
         let plain = made.flags
-        each(captured.keys, in: buffer) { key, cache in
+        each(captured[.keys], in: buffer) { key, cache in
           (made.service, made.flags) = EventExtractor.service(
             ofDatum: key, plain, in: buffer, &cache, names)
           events.append(made)
         }
-        if captured.keys.isEmpty { events.append(made) }
+        if captured[.keys].isEmpty { events.append(made) }
       } else {
         events.append(made)
       }
@@ -86,8 +86,8 @@ extension EventExtractor {
     switch event.kind {
     case .raftLeader, .raftBecameLeader: fillLeader(&event, in: buffer, names: names)
     case .raftMembers, .raftExcluded:
-      event.peer = EventExtractor.name(captured.address, in: buffer, names)
-      event.other = EventExtractor.name(captured.members, in: buffer, names)
+      event.peer = EventExtractor.name(captured[.address], in: buffer, names)
+      event.other = EventExtractor.name(captured[.members], in: buffer, names)
     case .healthyListChanged, .memberList, .nodeStarting:
       fillMembers(&event, in: buffer, names: names)
     case .memberState, .selfUnlisted, .strangerReported, .portUnanswered:
@@ -100,18 +100,18 @@ extension EventExtractor {
 
   private mutating func fillLeader(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable)
   {
-    let range = captured.leader
+    let range = captured[.leader]
     let isNone =
       range.isEmpty
       || ByteSearch.equals(buffer.extracting(Int(range.start)..<Int(range.end)), "null")
-    event.other = EventExtractor.name(captured.members, in: buffer, names)
+    event.other = EventExtractor.name(captured[.members], in: buffer, names)
     if isNone {
       // `NacosStateMachine.onConfigurationCommitted` publishes the members without a leader.
       event.kind = event.other.isNone ? .raftNoLeader : .raftMembers
     } else {
       event.peer = EventExtractor.name(range, in: buffer, names)
       if event.kind == .raftBecameLeader {
-        event.b = EventExtractor.members(captured.members, in: buffer)
+        event.b = EventExtractor.members(captured[.members], in: buffer)
       }
     }
   }
@@ -136,17 +136,17 @@ extension EventExtractor {
   private mutating func fillMembers(
     _ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable
   ) {
-    if captured.members.exists {
-      event.name = EventExtractor.name(captured.members, in: buffer, names)
+    if captured[.members].exists {
+      event.name = EventExtractor.name(captured[.members], in: buffer, names)
       if event.kind != .memberList {
-        event.a = EventExtractor.members(captured.members, in: buffer)
+        event.a = EventExtractor.members(captured[.members], in: buffer)
       }
     }
-    if captured.oldMembers.exists {
-      event.other = EventExtractor.name(captured.oldMembers, in: buffer, names)
-      event.b = EventExtractor.members(captured.oldMembers, in: buffer)
+    if captured[.oldMembers].exists {
+      event.other = EventExtractor.name(captured[.oldMembers], in: buffer, names)
+      event.b = EventExtractor.members(captured[.oldMembers], in: buffer)
       if event.name == event.other { event.flags.insert(.same) }
-      let members = captured.members.isEmpty ? captured.oldMembers : captured.members
+      let members = captured[.members].isEmpty ? captured[.oldMembers] : captured[.members]
       if !members.isEmpty, buffer[Int(members.start)] == UInt8(ascii: "{") {
         compareObjects(&event, names)
       }
@@ -164,7 +164,7 @@ extension EventExtractor {
 
   private mutating func fillMember(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable)
   {
-    let address = cache.address(ip: captured.ip, port: captured.port, in: buffer, names: names)
+    let address = cache.address(ip: captured[.ip], port: captured[.port], in: buffer, names: names)
     if !address.isNone {
       event.peer = names.name("\(names.loggedHost(address)):\(names.port(address))")
     }
@@ -174,7 +174,7 @@ extension EventExtractor {
   private mutating func fillMetadata(
     _ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable
   ) {
-    let range = captured.metadataID
+    let range = captured[.metadataID]
     guard range.exists else { return }
     var colon = Int(range.end) - 1
     while colon > Int(range.start), buffer[colon] != UInt8(ascii: ":") { colon -= 1 }
@@ -188,8 +188,9 @@ extension EventExtractor {
   }
 
   mutating func fillInstanceJSON(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
-    guard captured.json.exists else { return }
-    var scanner = InstanceJSONScanner(from: Int(captured.json.start), to: Int(captured.json.end))
+    guard captured[.json].exists else { return }
+    var scanner = InstanceJSONScanner(
+      from: Int(captured[.json].start), to: Int(captured[.json].end))
     guard let found = scanner.object(in: buffer) else { return }
     let address = cache.address(ip: found.ip, port: found.port, in: buffer, names: names)
     if event.service.isNone {
@@ -198,7 +199,9 @@ extension EventExtractor {
     }
     event.instance = names.instance(event.service, address)
     event.a = found.lastBeat
-    if event.kind == .autoDelete { event.b = Self.ownDeleteTimeout(in: captured.json, of: buffer) }
+    if event.kind == .autoDelete {
+      event.b = Self.ownDeleteTimeout(in: captured[.json], of: buffer)
+    }
     if found.cluster.exists {
       names.setCluster(event.instance, EventExtractor.name(found.cluster, in: buffer, names))
     }
@@ -226,9 +229,10 @@ extension EventExtractor {
 
   /// Returns the instance address captured as `address`, or as `ip` and `port`; `none` if absent.
   mutating func address(in buffer: Span<UInt8>, _ names: SymbolTable) -> AddressID {
-    captured.address.exists
-      ? names.address(buffer.extracting(Int(captured.address.start)..<Int(captured.address.end)))
-      : cache.address(ip: captured.ip, port: captured.port, in: buffer, names: names)
+    captured[.address].exists
+      ? names.address(
+        buffer.extracting(Int(captured[.address].start)..<Int(captured[.address].end)))
+      : cache.address(ip: captured[.ip], port: captured[.port], in: buffer, names: names)
   }
 
   private mutating func fillAddress(
@@ -240,8 +244,8 @@ extension EventExtractor {
     if QueryFields.parseBoolean(captured[.enabled], in: buffer) == 0 {
       event.flags.insert(.disabled)
     }
-    if captured.cluster.exists {
-      names.setCluster(event.instance, EventExtractor.name(captured.cluster, in: buffer, names))
+    if captured[.cluster].exists {
+      names.setCluster(event.instance, EventExtractor.name(captured[.cluster], in: buffer, names))
     }
   }
 
@@ -250,11 +254,11 @@ extension EventExtractor {
   private mutating func emitRepairs(
     _ record: Record, in buffer: Span<UInt8>, names: SymbolTable, into events: inout EventBatch
   ) {
-    guard !captured.removed.isEmpty || !captured.updated.isEmpty else { return }
+    guard !captured[.removed].isEmpty || !captured[.updated].isEmpty else { return }
     var made = event(.checksumRepair, record, in: buffer)
-    made.peer = EventExtractor.name(captured.peer, in: buffer, names)
+    made.peer = EventExtractor.name(captured[.peer], in: buffer, names)
     let plain = made.flags
-    for (list, what) in [(captured.updated, Int64(1)), (captured.removed, Int64(2))] {
+    for (list, what) in [(captured[.updated], Int64(1)), (captured[.removed], Int64(2))] {
       made.a = what
       each(list, in: buffer) { key, cache in
         (made.service, made.flags) = EventExtractor.service(
@@ -269,7 +273,7 @@ extension EventExtractor {
   ) {
     guard captured.name.exists else { return }
     let version = buffer.extracting(Int(captured.name.start)..<Int(captured.name.end))
-    let peer = captured.peer
+    let peer = captured[.peer]
     let who =
       peer.exists ? Interner.hash(buffer.extracting(Int(peer.start)..<Int(peer.end))) : 0
     // Emit the node's own banner version at every start, but each peer's version only once.

@@ -16,11 +16,6 @@ package struct EventBatch: ~Copyable, Sendable {
     package var wide: Int32 = -1
     /// The log that contains the event's record.
     package var log: LogKind
-
-    init(_ written: Int64, _ log: LogKind) {
-      self.written = written
-      self.log = log
-    }
   }
 
   /// The header of each event.
@@ -51,7 +46,7 @@ package struct EventBatch: ~Copyable, Sendable {
   package mutating func append(_ event: Event) {
     source = event.evidence.source
     node = event.node
-    var head = EventHeader(event.written.milliseconds, event.log)
+    var head = EventHeader(written: event.written.milliseconds, log: event.log)
     if !PackedEvent.canRepresent(event) {
       head.wide = Int32(wide.count)
       wide.append(event)
@@ -68,7 +63,7 @@ package struct EventBatch: ~Copyable, Sendable {
   ) {
     source = draft.source
     self.node = node
-    heads.append(EventHeader(draft.written, log))
+    heads.append(EventHeader(written: draft.written, log: log))
     let place = packed.extend()
     packed[place].fill(&draft, ordinal: ordinal, named)
   }

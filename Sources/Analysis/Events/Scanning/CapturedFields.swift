@@ -81,31 +81,12 @@ struct CapturedFields {
   @inline(__always)
   subscript(_ place: FieldSlot) -> ByteRange { group(place).range }
 
-  var namespace: ByteRange { self[.namespace] }
-  var group: ByteRange { self[.group] }
-  var service: ByteRange { self[.service] }
-  var cluster: ByteRange { self[.cluster] }
-  var address: ByteRange { self[.address] }
-  var ip: ByteRange { self[.ip] }
-  var port: ByteRange { self[.port] }
-  var metadataID: ByteRange { self[.metadataID] }
-  var json: ByteRange { self[.json] }
-  var client: ByteRange { self[.client] }
-  var madeAt: ByteRange { self[.madeAt] }
-  var key: ByteRange { self[.key] }
-  var keys: ByteRange { self[.keys] }
-  var removed: ByteRange { self[.removed] }
-  var updated: ByteRange { self[.updated] }
-  var peer: ByteRange { self[.peer] }
-  var leader: ByteRange { self[.leader] }
   /// The captured name, falling back to the captured subscriber.
   @inline(__always) var name: ByteRange {
     let name = self[.name]
     return name.exists ? name : self[.subscriber]
   }
   var isForSubscriber: Bool { has(.subscriber) }
-  var members: ByteRange { self[.members] }
-  var oldMembers: ByteRange { self[.oldMembers] }
 
   /// Returns the integer captured for a slot, or nil if there is none.
   @inline(__always)

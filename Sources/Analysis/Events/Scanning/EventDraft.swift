@@ -10,21 +10,22 @@ struct EventDraft: BitwiseCopyable, Sendable {
   /// The buffer ranges and hashes of an event's names before they are interned.
   struct NameRanges: BitwiseCopyable, Sendable {
     /// `Interner.hash` of the client and of the name; 0 when there is none.
-    var clientHash: UInt64
-    var nameHash: UInt64
+    var clientHash: UInt64 = 0
+    var nameHash: UInt64 = 0
     /// `ServiceIDCache.hash` of the service; 0 when there is none.
-    var serviceHash: UInt64
-    var name: ByteRange
-    var peer: ByteRange
+    var serviceHash: UInt64 = 0
+    var name = ByteRange.none
+    var peer = ByteRange.none
     /// The range of the client id, or of a Distro key that names a client.
-    var client: ByteRange
-    var namespace: ByteRange
-    var group: ByteRange
+    var client = ByteRange.none
+    var namespace = ByteRange.none
+    var group = ByteRange.none
     /// The range of the service name or, if `serviceHash` is 0, of a 1.x datum key that contains it.
-    var service: ByteRange
+    var service = ByteRange.none
   }
 
-  private var timestamp: Int64
+  /// The logged timestamp in milliseconds.
+  private(set) var written: Int64
   fileprivate var extent: RecordExtent
   /// The hash of the record's bytes, or 0 if the event will never be cited as evidence.
   private(set) var digest: UInt64
@@ -38,9 +39,6 @@ struct EventDraft: BitwiseCopyable, Sendable {
   fileprivate var file: UInt16
   private(set) var source: SourceID
   private(set) var kind: EventKind
-
-  /// The logged timestamp in milliseconds.
-  var written: Int64 { timestamp }
 
   /// Whether an `EventDraft` can represent events of this kind, which is true if they need no special handling.
   static func supports(_ kind: EventKind) -> Bool {
@@ -103,7 +101,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
 
   @inline(__always)
   private mutating func setRecord(_ record: Record, hasDigest: Bool, in buffer: Span<UInt8>) {
-    timestamp = record.timestamp
+    written = record.timestamp
     extent = RecordExtent(record.ref)
     digest =
       hasDigest
@@ -131,19 +129,6 @@ struct EventDraft: BitwiseCopyable, Sendable {
 }
 
 extension EventDraft.NameRanges {
-  /// Creates a value without any names.
-  init() {
-    clientHash = 0
-    nameHash = 0
-    serviceHash = 0
-    name = .none
-    peer = .none
-    client = .none
-    namespace = .none
-    group = .none
-    service = .none
-  }
-
   /// The ranges of the service's namespace, group and name.
   var spelled: ServiceIDCache.NameRanges {
     ServiceIDCache.NameRanges(namespace: namespace, group: group, name: service, isEscaped: false)
@@ -154,17 +139,17 @@ extension EventDraft.NameRanges {
   mutating func fill(_ captured: CapturedFields, in buffer: Span<UInt8>) {
     name = captured.name
     nameHash = EventDraft.NameRanges.hash(name, in: buffer)
-    peer = captured.peer
-    client = captured.client
+    peer = captured[.peer]
+    client = captured[.client]
     serviceHash = 0
-    service = captured.service
+    service = captured[.service]
     if service.exists {
-      namespace = captured.namespace
-      group = captured.group
+      namespace = captured[.namespace]
+      group = captured[.group]
       serviceHash = ServiceIDCache.hash(spelled, in: buffer)
       if serviceHash == 0 { service = .none }
     }
-    let key = captured.key
+    let key = captured[.key]
     if !key.isEmpty {
       if EventDraft.isDatum(key, in: buffer) {
         service = key

@@ -336,7 +336,7 @@ extension RecordScanner {
     _ captured: CapturedFields, _ record: Record, at index: Int, in buffer: Span<UInt8>,
     into found: inout ScannedBatch
   ) {
-    let isWeak = !captured.madeAt.exists
+    let isWeak = !captured[.madeAt].exists
     guard record.timestamp != Record.noTimestamp,
       let epoch = captured.number(isWeak ? .knownSince : .madeAt, in: buffer),
       zone.infer(stamp: record.timestamp, epoch: epoch, isWeak: isWeak)

@@ -69,20 +69,16 @@ package struct AdviceScope: Hashable, Sendable {
 
 /// Writes advice in one language, and puts the other names of its terms at the end of their clause, outside commands.
 private struct AdviceWriter {
-  private enum Remark: Equatable {
+  enum Remark: Equatable {
     case before(ServerVersion)
     case since(ServerVersion)
     case alias
   }
 
-  private let language: Language
-  private let namesOthers: Bool
-  private var text = ""
-  private var remarks: [(kind: Remark, names: [String])] = []
-
-  init(language: Language, namesOthers: Bool) {
-    (self.language, self.namesOthers) = (language, namesOthers)
-  }
+  let language: Language
+  let namesOthers: Bool
+  var text = ""
+  var remarks: [(kind: Remark, names: [String])] = []
 
   mutating func append(labelOf range: VersionRange) {
     let label =
