@@ -31,6 +31,12 @@ public struct Record: Sendable {
   @inlinable public static var noZone: Int16 { .max }
 
   package enum Level: UInt8, Sendable { case none, trace, debug, info, warn, error, fatal }
+
+  /// Whether `text` occurs anywhere in the record, its continuation lines included.
+  @inline(__always)
+  func contains(_ text: StaticString, in buffer: Span<UInt8>) -> Bool {
+    ByteSearch.find(text, in: buffer, range: bytes) != nil
+  }
 }
 
 /// The records from one read of a source, with the buffer that their ranges point into.

@@ -328,7 +328,23 @@ extension EventExtractor {
     guard query.exists, !query.isEmpty else {
       return NameCache.InstanceRequestParameters(flags: .bodyHidden)
     }
-    return resolve(QueryFields(query, in: buffer), in: buffer, names: names)
+    let fields = QueryFields(query, in: buffer)
+    var result = flags(of: fields, in: buffer)
+    result.service = cache.service(
+      namespace: fields.namespace, group: fields.group, name: fields.service, isEscaped: true,
+      in: buffer, names: names)
+    var cluster = cache.cluster(fields.cluster, in: buffer, names: names)
+    var address = cache.address(
+      ip: fields.ip, port: fields.port, isEscaped: true, in: buffer, names: names)
+    if address.isNone, fields.beat.exists {
+      address = resolve(
+        beat: fields.beat, namespace: fields.namespace, in: buffer, names: names, &result,
+        &cluster)
+    }
+    result.instance = names.instance(result.service, address)
+    if result.service.isNone, address.isNone { result.flags.insert(.bodyHidden) }
+    result.cluster = cluster
+    return result
   }
 
   /// Returns a result with only the query's flags and weight filled in.
@@ -352,27 +368,6 @@ extension EventExtractor {
     return result
   }
 
-  private mutating func resolve(
-    _ fields: QueryFields, in buffer: Span<UInt8>, names: SymbolTable
-  ) -> NameCache.InstanceRequestParameters {
-    var result = flags(of: fields, in: buffer)
-    result.service = cache.service(
-      namespace: fields.namespace, group: fields.group, name: fields.service, isEscaped: true,
-      in: buffer, names: names)
-    var cluster = cache.cluster(fields.cluster, in: buffer, names: names)
-    var address = cache.address(
-      ip: fields.ip, port: fields.port, isEscaped: true, in: buffer, names: names)
-    if address.isNone, fields.beat.exists {
-      address = resolve(
-        beat: fields.beat, namespace: fields.namespace, in: buffer, names: names, &result,
-        &cluster)
-    }
-    result.instance = names.instance(result.service, address)
-    if result.service.isNone, address.isNone { result.flags.insert(.bodyHidden) }
-    result.cluster = cluster
-    return result
-  }
-
   /// Returns the address in a full heartbeat's percent-encoded JSON, and fills in the service and cluster if the query
   /// lacks them.
   private mutating func resolve(
@@ -384,19 +379,11 @@ extension EventExtractor {
     var scanner = InstanceJSONScanner(from: 0, to: json.count)
     guard let found = scanner.object(in: json.span) else { return .none }
     if result.service.isNone, found.service.exists {
-      let space = String(decoding: decoded(namespace, in: buffer), as: UTF8.self)
-      let text = String(
-        decoding: json[Int(found.service.start)..<Int(found.service.end)], as: UTF8.self)
+      let space = NameCache.text(namespace, isEscaped: true, in: buffer)
+      let text = NameCache.text(found.service, isEscaped: false, in: json.span)
       if !text.isEmpty { result.service = names.service(namespace: space, group: "", name: text) }
     }
     if cluster.isNone { cluster = EventExtractor.name(found.cluster, in: json.span, names) }
     return cache.address(ip: found.ip, port: found.port, in: json.span, names: names)
-  }
-
-  private func decoded(_ range: ByteRange, in buffer: Span<UInt8>) -> [UInt8] {
-    guard range.exists else { return [] }
-    var bytes: [UInt8] = []
-    PercentDecoding.decode(buffer.extracting(Int(range.start)..<Int(range.end)), into: &bytes)
-    return bytes
   }
 }

@@ -169,10 +169,9 @@ extension EventExtractor {
     if let group = ByteSearch.find("@@", in: buffer, range: key),
       let end = ByteSearch.find("@@", in: buffer, range: ByteRange(group + 2, Int(key.end)))
     {
-      each(ByteRange(end + 2, Int(key.end)), in: buffer) { cluster, _ in
-        line.clusters.append(EventExtractor.name(cluster, in: buffer, names))
-      }
-      line.subscription = EventExtractor.name(ByteRange(end + 2, Int(key.end)), in: buffer, names)
+      let clusters = ByteRange(end + 2, Int(key.end))
+      Self.each(clusters, in: buffer) { line.clusters.append(Self.name($0, in: buffer, names)) }
+      line.subscription = Self.name(clusters, in: buffer, names)
       key = ByteRange(Int(key.start), end)
     }
     let service = cache.service(

@@ -84,12 +84,14 @@ extension EventExtractor {
     let ownPlace = kind == .client ? self.failureLocation(of: record, in: buffer) : nil
     if let ownPlace { key ^= Interner.hash(ownPlace.utf8.span) }
     if let known = firstTexts[key] { return known }
-    let isFull = firstTexts.count >= maxErrorTexts
-    let text = isFull ? "…" : EventExtractor.text(of: record, in: buffer)
-    let why = isFull ? "" : self.text(ofReason: reason, found, in: buffer)
-    let place = isFull ? "" : ownPlace ?? self.failureLocation(of: record, in: buffer)
-    let name = names.name("\(LoggedErrorFields.text)=\(text)\n" + place + why)
-    if !isFull { firstTexts[key] = name }
+    guard firstTexts.count < maxErrorTexts else {
+      return names.name("\(LoggedErrorFields.text)=…\n")
+    }
+    var text = "\(LoggedErrorFields.text)=\(EventExtractor.text(of: record, in: buffer))\n"
+    text += ownPlace ?? self.failureLocation(of: record, in: buffer)
+    if let reason { append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &text) }
+    let name = names.name(text)
+    firstTexts[key] = name
     return name
   }
 
@@ -334,15 +336,6 @@ extension EventExtractor {
     let value = string(Int(range.start)..<end, in: buffer)
     // A message copied from source code still contains its `{}` placeholders.
     return value == "{}" ? "…" : value
-  }
-
-  /// Encodes the placeholder values of a reason in `LoggedErrorFields` format; "" without a reason.
-  private mutating func text(
-    ofReason reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
-  ) -> String {
-    var text = ""
-    if let reason { append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &text) }
-    return text
   }
 
   /// Appends the captures that the texts of a match's error use, in `LoggedErrorFields` format.

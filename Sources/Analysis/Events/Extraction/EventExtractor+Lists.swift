@@ -111,24 +111,16 @@ extension EventExtractor {
   /// Returns the distinct `ip:port` addresses in the captured instance list, in order.
   /// - Complexity: O(bytes of the list)
   private func addresses(in buffer: Span<UInt8>, names: SymbolTable) -> [AddressID] {
-    guard captured[.json].exists else { return [] }
     var found: [AddressID] = []
     var seen: Set<AddressID> = []
-    var start = Int(captured[.json].start)
-    let end = Int(captured[.json].end)
-    while start < end {
-      while start < end, buffer[start] == UInt8(ascii: " ") { start += 1 }
-      var stop = start
-      while stop < end, buffer[stop] != UInt8(ascii: ":"), buffer[stop] != UInt8(ascii: ",") {
-        stop += 1
-      }
+    Self.each(captured[.json], in: buffer) { item in
+      let end = Int(item.end)
+      guard let colon = ByteSearch.find(UInt8(ascii: ":"), in: buffer, range: item) else { return }
       // The port ends at the first non-digit.
-      if stop < end, buffer[stop] == UInt8(ascii: ":") { stop += 1 }
-      while stop < end, buffer[stop] &- UInt8(ascii: "0") < 10 { stop += 1 }
-      let address = names.address(buffer.extracting(start..<stop))
+      var stop = colon + 1
+      while stop < end, buffer[stop].isDigit { stop += 1 }
+      let address = names.address(buffer.extracting(Int(item.start)..<stop))
       if !address.isNone, seen.insert(address).inserted { found.append(address) }
-      while stop < end, buffer[stop] != UInt8(ascii: ",") { stop += 1 }
-      start = stop + 1
     }
     return found
   }

@@ -11,13 +11,6 @@ extension EventExtractor {
     captureStorage.load(
       plan.steps[Int(entry.first)..<Int(entry.first + entry.count)], of: found.ranges,
       at: Int(match.first))
-    emit(entry, record, in: buffer, names: names, into: &events)
-  }
-
-  private mutating func emit(
-    _ entry: ExtractionPlan.PatternExtractionSettings, _ record: Record, in buffer: Span<UInt8>,
-    names: SymbolTable, into events: inout EventBatch
-  ) {
     switch entry.kind {
     case .datum: emitDatum(record, in: buffer, names: names, into: &events)
     case .instanceList: emitList(record, in: buffer, names: names, into: &events)
@@ -56,14 +49,12 @@ extension EventExtractor {
         if EventExtractor.isRefused(record, in: buffer) { made.b = 2 }
       }
       if made.kind == .copyFailed {
-        made.b =
-          ByteSearch.find("BatchInstancePublishInfo", in: buffer, range: record.bytes) == nil
-          ? 0 : 1
+        made.b = record.contains("BatchInstancePublishInfo", in: buffer) ? 1 : 0
       }
       if captured[.keys].exists {
         // One event for each list of the message: they share evidence and digest.
         let plain = made.flags
-        each(captured[.keys], in: buffer) { key, cache in
+        Self.each(captured[.keys], in: buffer) { key in
           (made.service, made.flags) = EventExtractor.service(
             ofDatum: key, plain, in: buffer, &cache, names)
           events.append(made)
@@ -77,8 +68,7 @@ extension EventExtractor {
 
   /// Whether the record reports status 401 or 403, which may follow a multi-line response body.
   private static func isRefused(_ record: Record, in buffer: Span<UInt8>) -> Bool {
-    ByteSearch.find("resp code: 403", in: buffer, range: record.bytes) != nil
-      || ByteSearch.find("resp code: 401", in: buffer, range: record.bytes) != nil
+    record.contains("resp code: 403", in: buffer) || record.contains("resp code: 401", in: buffer)
   }
 
   /// Fills in the kind-specific fields that an `EventDraft` cannot hold.
@@ -101,9 +91,7 @@ extension EventExtractor {
   private mutating func fillLeader(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable)
   {
     let range = captured[.leader]
-    let isNone =
-      range.isEmpty
-      || ByteSearch.equals(buffer.extracting(Int(range.start)..<Int(range.end)), "null")
+    let isNone = range.isEmpty || ByteSearch.equals(buffer, range: range, "null")
     event.other = EventExtractor.name(captured[.members], in: buffer, names)
     if isNone {
       // `NacosStateMachine.onConfigurationCommitted` publishes the members without a leader.
@@ -229,9 +217,9 @@ extension EventExtractor {
 
   /// Returns the instance address captured as `address`, or as `ip` and `port`; `none` if absent.
   mutating func address(in buffer: Span<UInt8>, _ names: SymbolTable) -> AddressID {
-    captured[.address].exists
-      ? names.address(
-        buffer.extracting(Int(captured[.address].start)..<Int(captured[.address].end)))
+    let range = captured[.address]
+    return range.exists
+      ? names.address(buffer.extracting(Int(range.start)..<Int(range.end)))
       : cache.address(ip: captured[.ip], port: captured[.port], in: buffer, names: names)
   }
 
@@ -260,7 +248,7 @@ extension EventExtractor {
     let plain = made.flags
     for (list, what) in [(captured[.updated], Int64(1)), (captured[.removed], Int64(2))] {
       made.a = what
-      each(list, in: buffer) { key, cache in
+      Self.each(list, in: buffer) { key in
         (made.service, made.flags) = EventExtractor.service(
           ofDatum: key, plain, in: buffer, &cache, names)
         events.append(made)
@@ -288,9 +276,7 @@ extension EventExtractor {
   }
 
   /// Calls `body` with each item of a list separated by commas.
-  mutating func each(
-    _ list: ByteRange, in buffer: Span<UInt8>, _ body: (ByteRange, inout NameCache) -> Void
-  ) {
+  static func each(_ list: ByteRange, in buffer: Span<UInt8>, _ body: (ByteRange) -> Void) {
     guard list.exists else { return }
     var start = Int(list.start)
     let end = Int(list.end)
@@ -298,7 +284,7 @@ extension EventExtractor {
       while start < end, buffer[start] == UInt8(ascii: " ") { start += 1 }
       var stop = start
       while stop < end, buffer[stop] != UInt8(ascii: ",") { stop += 1 }
-      if stop > start { body(ByteRange(start, stop), &cache) }
+      if stop > start { body(ByteRange(start, stop)) }
       start = stop + 1
     }
   }

@@ -43,7 +43,6 @@ package struct ResolvedEvent: Sendable, Equatable {
     }
     if !event.client.isNone { client = InputText(names.text(event.client)) }
   }
-
 }
 
 /// A named, kind-specific field of an event for display and export, other than its service, instance, client and flags.
@@ -68,20 +67,41 @@ package struct EventAttribute: Sendable, Equatable {
 extension Event {
   /// Returns the event's kind-specific fields (see `EventKind`) in a fixed order, omitting values that were not logged.
   package func parts(_ names: SymbolTable) -> [EventAttribute] {
-    var parts = AttributeListBuilder()
+    var parts = AttributeListBuilder(names: names)
     switch kind {
     case .register, .deregister, .update, .beat, .beatRefused, .listRead, .catalogRead,
       .peerRequest:
-      addRequest(&parts, names)
-    case .push, .pushFailed: addPush(&parts, names)
-    case .pushAnswered, .pushScheduled: parts.add("subscriber", name, names)
-    case .healthyListChanged, .memberList, .memberState, .nodeStarting:
-      addMembers(&parts, names)
+      if kind == .peerRequest { parts.add("request", peerRequest.name) }
+      parts.add("status", Int64(status))
+      if a >= 0 { parts.add("bytes", a) }
+      parts.add("tookMs", Int64(took))
+      parts.add("remote", name)
+      parts.add("agent", other)
+      parts.add("source", peer)
+      if kind == .update, let weight { parts.add("weight", weight.text) }
+    case .push, .pushFailed:
+      parts.add("ms", a)
+      if kind == .push {
+        parts.add("totalMs", b)
+        parts.add("size", Int64(c))
+        if d >= 0 { parts.add("originalSize", Int64(d)) }
+      }
+      parts.add(flags.contains(.forSubscriber) ? "subscriber" : "target", name)
+    case .pushAnswered, .pushScheduled: parts.add("subscriber", name)
+    case .memberList, .nodeStarting: parts.add("members", name)
+    case .memberState:
+      parts.add("peer", peer)
+      parts.add("state", name)
+    case .healthyListChanged:
+      parts.add("members", name)
+      parts.add("count", a)
+      parts.add("oldMembers", other)
+      parts.add("oldCount", b)
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
       .raftStepDown, .raftRpcFailed, .raftConnected, .raftApplyFailed, .voteRefused, .raftMembers,
       .raftExcluded,
       .raftInitialized, .raftLogEmpty, .raftSnapshotLoaded:
-      addRaft(&parts, names)
+      addRaft(&parts)
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame:
       if b == 1 { parts.add("firstOfKey", true) }
@@ -92,7 +112,7 @@ extension Event {
     case .datumWeight:
       if let formerWeight { parts.add("formerWeight", formerWeight.text) }
       if let weight { parts.add("weight", weight.text) }
-    default: addOther(&parts, names)
+    default: addOther(&parts)
     }
     return parts.list
   }
@@ -112,6 +132,7 @@ extension Event {
   ]
 
   private struct AttributeListBuilder {
+    let names: SymbolTable
     var list: [EventAttribute] = []
     mutating func add(_ name: String, _ text: String) {
       if !text.isEmpty { list.append(EventAttribute(name, .text(InputText(text)))) }
@@ -122,53 +143,18 @@ extension Event {
     mutating func add(_ name: String, _ truth: Bool) {
       list.append(EventAttribute(name, .truth(truth)))
     }
-    mutating func add(_ name: String, _ id: NameID, _ names: SymbolTable) {
+    mutating func add(_ name: String, _ id: NameID) {
       if !id.isNone { add(name, names.text(id)) }
     }
   }
 
-  private func addRequest(_ parts: inout AttributeListBuilder, _ names: SymbolTable) {
-    if kind == .peerRequest { parts.add("request", peerRequest.name) }
-    parts.add("status", Int64(status))
-    if a >= 0 { parts.add("bytes", a) }
-    parts.add("tookMs", Int64(took))
-    parts.add("remote", name, names)
-    parts.add("agent", other, names)
-    parts.add("source", peer, names)
-    if kind == .update, let weight { parts.add("weight", weight.text) }
-  }
-
-  private func addPush(_ parts: inout AttributeListBuilder, _ names: SymbolTable) {
-    parts.add("ms", a)
-    if kind == .push {
-      parts.add("totalMs", b)
-      parts.add("size", Int64(c))
-      if d >= 0 { parts.add("originalSize", Int64(d)) }
-    }
-    parts.add(flags.contains(.forSubscriber) ? "subscriber" : "target", name, names)
-  }
-
-  private func addMembers(_ parts: inout AttributeListBuilder, _ names: SymbolTable) {
-    switch kind {
-    case .memberState:
-      parts.add("peer", peer, names)
-      parts.add("state", name, names)
-    case .healthyListChanged:
-      parts.add("members", name, names)
-      parts.add("count", a)
-      parts.add("oldMembers", other, names)
-      parts.add("oldCount", b)
-    default: parts.add("members", name, names)
-    }
-  }
-
-  private func addRaft(_ parts: inout AttributeListBuilder, _ names: SymbolTable) {
-    parts.add("raftGroup", name, names)
-    parts.add(kind == .raftLeader ? "leader" : "peer", peer, names)
+  private func addRaft(_ parts: inout AttributeListBuilder) {
+    parts.add("raftGroup", name)
+    parts.add(kind == .raftLeader ? "leader" : "peer", peer)
     switch kind {
     case .raftLeader, .raftBecameLeader, .raftPreVote, .raftInitialized, .raftLogEmpty:
       if a > 0 { parts.add("term", a) }
-    case .raftMembers, .raftExcluded: parts.add("members", other, names)
+    case .raftMembers, .raftExcluded: parts.add("members", other)
     case .raftRpcFailed: parts.add("errors", a)
     case .voteRefused: parts.add("status", a)
     case .raftStepDown: if b == 1 { parts.add("lostMajority", true) }
@@ -176,7 +162,7 @@ extension Event {
     }
   }
 
-  private func addOther(_ parts: inout AttributeListBuilder, _ names: SymbolTable) {
+  private func addOther(_ parts: inout AttributeListBuilder) {
     switch kind {
     case .distroStart, .distroReceive:
       let word = a == 1 ? "change" : a == 2 ? "delete" : a == 3 ? "add" : "other"
@@ -184,21 +170,22 @@ extension Event {
     case .checksumRepair: parts.add("operation", a == 2 ? "remove" : "update")
     case .distroTaskSlow: parts.add("ms", a)
     case .clientChange, .clientRemove: parts.add("revision", a)
-    case .clientProxied: parts.add("clientIp", name, names)
+    case .clientProxied: parts.add("clientIp", name)
     case .unhealthy, .autoDelete: if a > 0 { parts.add("lastBeat", RFC3339.text(a)) }
-    case .version: parts.add("version", name, names)
-    case .loggedError, .emptyListIgnored: parts.add("about", name, names)
-    case .configFetched, .configChanged: parts.add("config", FetchedConfig(names.text(name)).shown)
+    case .version: parts.add("version", name)
+    case .loggedError, .emptyListIgnored: parts.add("about", name)
+    case .configFetched, .configChanged:
+      parts.add("config", FetchedConfig(parts.names.text(name)).shown)
     case .callFailed:
-      parts.add("called", name, names)
+      parts.add("called", name)
       if callClient != .unknown { parts.add("library", callClient.rawValue) }
       parts.add("failure", callFailure.rawValue)
-    case .memberLookup: parts.add("lookup", name, names)
-    case .membersUnreadable: parts.add("error", name, names)
-    case .forwardFailed: parts.add("path", name, names)
+    case .memberLookup: parts.add("lookup", name)
+    case .membersUnreadable: parts.add("error", name)
+    case .forwardFailed: parts.add("path", name)
     default: break
     }
-    parts.add(kind == .selfAddress ? "address" : "peer", peer, names)
+    parts.add(kind == .selfAddress ? "address" : "peer", peer)
   }
 }
 

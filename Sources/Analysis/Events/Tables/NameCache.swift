@@ -38,9 +38,9 @@ struct NameCache {
     let known = names.serviceIDCache.find(hash)
     if !known.isNone { return known }
     let id = names.service(
-      namespace: text(parts.namespace, parts.isEscaped, buffer),
-      group: text(parts.group, parts.isEscaped, buffer),
-      name: text(parts.name, parts.isEscaped, buffer))
+      namespace: Self.text(parts.namespace, isEscaped: parts.isEscaped, in: buffer),
+      group: Self.text(parts.group, isEscaped: parts.isEscaped, in: buffer),
+      name: Self.text(parts.name, isEscaped: parts.isEscaped, in: buffer))
     if !id.isNone { names.serviceIDCache.add(hash, id) }
     return id
   }
@@ -134,7 +134,8 @@ struct NameCache {
     }
   }
 
-  private func text(_ range: ByteRange, _ isEscaped: Bool, _ buffer: Span<UInt8>) -> String {
+  /// The text of a range, percent-decoded if `isEscaped`; empty for a missing range.
+  static func text(_ range: ByteRange, isEscaped: Bool, in buffer: Span<UInt8>) -> String {
     guard range.exists else { return "" }
     var bytes: [UInt8] = []
     let span = buffer.extracting(Int(range.start)..<Int(range.end))

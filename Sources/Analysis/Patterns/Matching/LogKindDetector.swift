@@ -92,8 +92,8 @@ package struct LogKindDetector: Sendable {
     }
     let mayBeFault = record.level.rawValue >= Record.Level.warn.rawValue || record.level == .none
     isRelevant =
-      isRelevant || ByteSearch.find("nacos", in: buffer, range: record.bytes) != nil
-      || ByteSearch.find("[HostReactor] ", in: buffer, range: record.bytes) != nil
+      isRelevant || record.contains("nacos", in: buffer)
+      || record.contains("[HostReactor] ", in: buffer)
       || mayBeFault && isUserExcerpt
       || (mayBeFault || isUserExcerpt) && matcher.reason(in: record.bytes, of: buffer) != nil
     // Spring and Tomcat log the same messages in servers and applications.
@@ -120,10 +120,8 @@ package struct LogKindDetector: Sendable {
 
   /// Whether Spring failed to create an application bean; for a server bean the message names the Nacos jar or package.
   private static func namesOwnBean(_ record: Record, _ buffer: Span<UInt8>) -> Bool {
-    func holds(_ text: StaticString) -> Bool {
-      ByteSearch.find(text, in: buffer, range: record.bytes) != nil
-    }
-    return holds("Error creating bean") && !holds("/nacos") && !holds("Nacos Server")
+    record.contains("Error creating bean", in: buffer) && !record.contains("/nacos", in: buffer)
+      && !record.contains("Nacos Server", in: buffer)
   }
 
   /// Scores the pattern of `kind` that matches the record, and returns true if that pattern had already been counted.
