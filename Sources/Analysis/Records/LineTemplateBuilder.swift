@@ -92,15 +92,12 @@ package enum LineTemplateBuilder {
 
   /// Appends a word with each run of digits replaced by `<n>`, so that `load-17` and `load-18` become equal.
   private static func foldDigits(_ line: Span<UInt8>, from: Int, to: Int, into out: inout [UInt8]) {
-    var i = from
-    while i < to {
-      guard line[i].isDigit else {
+    for i in from..<to {
+      if !line[i].isDigit {
         out.append(line[i])
-        i += 1
-        continue
+      } else if i == from || !line[i - 1].isDigit {
+        out += "<n>".utf8
       }
-      while i < to, line[i].isDigit { i += 1 }
-      out += "<n>".utf8
     }
   }
 }

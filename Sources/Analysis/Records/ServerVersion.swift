@@ -34,13 +34,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
   }
 
   /// Parses a version string such as `2.3.2`; nil unless it starts with at least two numbers.
-  package init?(_ text: String) {
-    var copy = text
-    guard let version = copy.withUTF8({ unsafe ServerVersion(Span(_unsafeElements: $0)) }) else {
-      return nil
-    }
-    self = version
-  }
+  package init?(_ text: String) { self.init(text.utf8.span) }
 
   /// The version with all three numbers, such as `3.2.0`.
   package var text: String { "\(major).\(minor).\(patch)" }

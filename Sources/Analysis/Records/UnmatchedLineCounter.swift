@@ -91,10 +91,7 @@ package struct UnmatchedLineCounter: Sendable {
   /// Evicts all but the `count` most frequent templates.
   /// - Complexity: O(n log n) in the stored templates, at most once per `capacity / 2` lines
   private mutating func evict(keeping count: Int) {
-    let order = entries.indices.sorted {
-      let (a, b) = (entries[$0].maxCount, entries[$1].maxCount)
-      return a != b ? a > b : $0 < $1
-    }
+    let order = entries.indices.sorted { entries[$0].maxCount > entries[$1].maxCount }
     missed = max(missed, order.dropFirst(count).first.map { entries[$0].maxCount } ?? 0)
     var kept = Interner()
     let places = order.prefix(count).sorted()

@@ -82,12 +82,8 @@ package enum Escaping {
       byte == UInt8(ascii: ",") || byte == UInt8(ascii: "\"") || byte == 0x0A || byte == 0x0D
     }
     guard needsQuotes else { return cell }
-    var quoted = "\""
-    for scalar in cell.unicodeScalars {
-      if scalar == "\"" { quoted += "\"" }
-      quoted.unicodeScalars.append(scalar)
-    }
-    return quoted + "\""
+    let quote: Unicode.Scalar = "\""
+    return "\"\(String(cell.unicodeScalars.replacing([quote], with: [quote, quote])))\""
   }
 }
 

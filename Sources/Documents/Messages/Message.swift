@@ -96,32 +96,28 @@ package struct Message: Sendable, Hashable, NeedsRedaction {
     switch content {
     case .input(let name): Message(content: .input(names[name] ?? name))
     case .names(let all): Message(content: .names(all.map { names[$0] ?? $0 }))
-    case .template(let template, let arguments):
-      Message(
-        content: .template(
-          template, arguments.map { Argument(name: $0.name, value: $0.value.renaming(names)) }))
-    case .joined(let parts, let separator):
-      Message(content: .joined(parts.map { $0.renaming(names) }, separator: separator))
-    case .counted(let message, let count):
-      Message(content: .counted(message.renaming(names), count))
-    case .number, .duration, .rich, .worded: self
+    default: mapParts { $0.renaming(names) }
     }
   }
 
   /// The message with other templates, each of which may only use the placeholders of the one that it replaces.
   package func replacing(templates: [Bilingual: Bilingual]) -> Message {
     if templates.isEmpty { return self }
+    let message = mapParts { $0.replacing(templates: templates) }
+    guard case .template(let template, let arguments) = message.content else { return message }
+    return Message(content: .template(templates[template] ?? template, arguments))
+  }
+
+  /// Transforms the messages that this one directly contains.
+  private func mapParts(_ transform: (Message) -> Message) -> Message {
     switch content {
     case .template(let template, let arguments):
-      let inner = arguments.map {
-        Argument(name: $0.name, value: $0.value.replacing(templates: templates))
-      }
-      return Message(content: .template(templates[template] ?? template, inner))
+      let inner = arguments.map { Argument(name: $0.name, value: transform($0.value)) }
+      return Message(content: .template(template, inner))
     case .joined(let parts, let separator):
-      let inner = parts.map { $0.replacing(templates: templates) }
-      return Message(content: .joined(inner, separator: separator))
+      return Message(content: .joined(parts.map(transform), separator: separator))
     case .counted(let message, let count):
-      return Message(content: .counted(message.replacing(templates: templates), count))
+      return Message(content: .counted(transform(message), count))
     case .input, .names, .number, .duration, .rich, .worded: return self
     }
   }

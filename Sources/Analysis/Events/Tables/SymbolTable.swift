@@ -173,10 +173,7 @@ package final class SymbolTable {
   /// True if lines write the host of an IPv6 address in more than one way.
   func hasSeveralSpellings(_ id: AddressID) -> Bool { spellings[id]?.isOnly == false }
 
-  package func address(_ text: String) -> AddressID {
-    var copy = text
-    return copy.withUTF8 { unsafe address(Span(_unsafeElements: $0)) }
-  }
+  package func address(_ text: String) -> AddressID { address(text.utf8.span) }
 
   package func text(_ id: AddressID) -> String { addresses.text(id.rawValue) }
   package func ip(_ id: AddressID) -> NameID { addressParts[Int(id.rawValue)].ip }
@@ -270,10 +267,7 @@ package final class SymbolTable {
   @inline(__always)
   func prefetch(client hash: UInt64) { clients.prefetch(hash) }
 
-  package func client(_ text: String) -> ClientID {
-    var copy = text
-    return copy.withUTF8 { unsafe client(Span(_unsafeElements: $0)) }
-  }
+  package func client(_ text: String) -> ClientID { client(text.utf8.span) }
 
   package func text(_ id: ClientID) -> String { clients.text(id.rawValue) }
   /// Orders clients by their logged ids, because numeric ids depend on the reading order.

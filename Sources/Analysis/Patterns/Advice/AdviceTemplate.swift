@@ -33,6 +33,11 @@ package struct AdviceTemplate {
 
   /// Fast enough to call for each finding.
   package static func hasDirective(_ text: String) -> Bool {
+    hasBrace(in: text, followedBy: openings)
+  }
+
+  /// Whether one of `openings` directly follows a `{`.
+  static func hasBrace(in text: String, followedBy openings: [[UInt8]]) -> Bool {
     let utf8 = text.utf8
     var at = 0
     while let brace = ByteSearch.find(UInt8(ascii: "{"), in: utf8.span, from: at) {

@@ -4,7 +4,7 @@
 ///
 /// The names from 3.3 on are those of its manual (System parameters, Plugin migration).
 package enum NacosSettings {
-  package static let all = renamed.merging(unchanged) { first, _ in first }
+  package static let all = renamed.merging(unchanged.map(entry(unchanged:))) { first, _ in first }
 
   private static let renamed: [String: NacosTerm] = [
     "mysql-schema": NacosTerm("mysql-schema.sql")
@@ -62,54 +62,51 @@ package enum NacosSettings {
     "db.user.0": database("db.user.0"),
   ]
 
-  private static let unchanged: [String: NacosTerm] = [
-    "api.compatibility.admin.enabled": NacosTerm("nacos.core.api.compatibility.admin.enabled"),
-    "api.compatibility.client.enabled": NacosTerm("nacos.core.api.compatibility.client.enabled"),
-    "api.compatibility.console.enabled": NacosTerm("nacos.core.api.compatibility.console.enabled"),
-    "auth.enabled": NacosTerm("nacos.core.auth.enabled"),
-    "auth.server.identity.key": NacosTerm("nacos.core.auth.server.identity.key"),
-    "auth.server.identity.value": NacosTerm("nacos.core.auth.server.identity.value"),
-    "config.fuzzy.watch.max.pattern.count": NacosTerm("nacos.config.fuzzy.watch.max.pattern.count"),
-    "config.fuzzy.watch.max.pattern.match.config.count": NacosTerm(
-      "nacos.config.fuzzy.watch.max.pattern.match.config.count"),
-    "config.namespace.compatible.mode": NacosTerm("nacos.config.namespace.compatible.mode"),
-    "config.retention.days": NacosTerm("nacos.config.retention.days"),
-    "config.server-addr": NacosTerm("nacos.config.server-addr"),
-    "console.contextPath": NacosTerm("nacos.console.contextPath"),
-    "console.port": NacosTerm("nacos.console.port"),
-    "console.ui.enabled": NacosTerm("nacos.console.ui.enabled"),
-    "deployment.type": NacosTerm("nacos.deployment.type"),
-    "discovery.server-addr": NacosTerm("nacos.discovery.server-addr"),
-    "extension.ai.enabled": NacosTerm("nacos.extension.ai.enabled"),
-    "inetutils.ip-address": NacosTerm("nacos.inetutils.ip-address"),
-    "inetutils.prefer-hostname-over-ip": NacosTerm("nacos.inetutils.prefer-hostname-over-ip"),
-    "istio.mcp.server.enabled": NacosTerm("nacos.istio.mcp.server.enabled"),
-    "logging.default.config.enabled": NacosTerm("nacos.logging.default.config.enabled"),
-    "naming.clean.expired-metadata.expired-time": NacosTerm(
-      "nacos.naming.clean.expired-metadata.expired-time"),
-    "naming.fuzzy.watch.max.pattern.match.service.count": NacosTerm(
-      "nacos.naming.fuzzy.watch.max.pattern.match.service.count"),
-    "param.check.enabled": NacosTerm("nacos.core.param.check.enabled"),
-    "plugin.datasource.log.enabled": NacosTerm("nacos.plugin.datasource.log.enabled"),
-    "prometheus.metrics.enabled": NacosTerm("nacos.prometheus.metrics.enabled"),
-    "remote.client.grpc.maxinbound.message.size": NacosTerm(
-      "nacos.remote.client.grpc.maxinbound.message.size"),
-    "remote.client.rpc.tls.enable": NacosTerm("nacos.remote.client.rpc.tls.enable"),
-    "remote.client.rpc.tls.trustCollectionChainPath": NacosTerm(
-      "nacos.remote.client.rpc.tls.trustCollectionChainPath"),
-    "remote.server.grpc.cluster.max-inbound-message-size": NacosTerm(
-      "nacos.remote.server.grpc.cluster.max-inbound-message-size"),
-    "remote.server.grpc.maxinbound.message.size": NacosTerm(
-      "nacos.remote.server.grpc.maxinbound.message.size"),
-    "remote.server.grpc.sdk.max-inbound-message-size": NacosTerm(
-      "nacos.remote.server.grpc.sdk.max-inbound-message-size"),
-    "remote.server.rpc.tls": NacosTerm("nacos.remote.server.rpc.tls"),
-    "remote.server.rpc.tls.compatibility": NacosTerm("nacos.remote.server.rpc.tls.compatibility"),
-    "remote.server.rpc.tls.enableTls": NacosTerm("nacos.remote.server.rpc.tls.enableTls"),
-    "server.contextPath": NacosTerm("nacos.server.contextPath"),
-    "server.ip": NacosTerm("nacos.server.ip"),
-    "server.main.port": NacosTerm("nacos.server.main.port"),
+  /// The id of each is its name without the leading `nacos.` or `nacos.core.`.
+  private static let unchanged = [
+    "nacos.core.api.compatibility.admin.enabled",
+    "nacos.core.api.compatibility.client.enabled",
+    "nacos.core.api.compatibility.console.enabled",
+    "nacos.core.auth.enabled",
+    "nacos.core.auth.server.identity.key",
+    "nacos.core.auth.server.identity.value",
+    "nacos.config.fuzzy.watch.max.pattern.count",
+    "nacos.config.fuzzy.watch.max.pattern.match.config.count",
+    "nacos.config.namespace.compatible.mode",
+    "nacos.config.retention.days",
+    "nacos.config.server-addr",
+    "nacos.console.contextPath",
+    "nacos.console.port",
+    "nacos.console.ui.enabled",
+    "nacos.deployment.type",
+    "nacos.discovery.server-addr",
+    "nacos.extension.ai.enabled",
+    "nacos.inetutils.ip-address",
+    "nacos.inetutils.prefer-hostname-over-ip",
+    "nacos.istio.mcp.server.enabled",
+    "nacos.logging.default.config.enabled",
+    "nacos.naming.clean.expired-metadata.expired-time",
+    "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
+    "nacos.core.param.check.enabled",
+    "nacos.plugin.datasource.log.enabled",
+    "nacos.prometheus.metrics.enabled",
+    "nacos.remote.client.grpc.maxinbound.message.size",
+    "nacos.remote.client.rpc.tls.enable",
+    "nacos.remote.client.rpc.tls.trustCollectionChainPath",
+    "nacos.remote.server.grpc.cluster.max-inbound-message-size",
+    "nacos.remote.server.grpc.maxinbound.message.size",
+    "nacos.remote.server.grpc.sdk.max-inbound-message-size",
+    "nacos.remote.server.rpc.tls",
+    "nacos.remote.server.rpc.tls.compatibility",
+    "nacos.remote.server.rpc.tls.enableTls",
+    "nacos.server.contextPath",
+    "nacos.server.ip",
+    "nacos.server.main.port",
   ]
+
+  private static func entry(unchanged name: String) -> (String, NacosTerm) {
+    (String(name.trimmingPrefix("nacos.").trimmingPrefix("core.")), NacosTerm(name))
+  }
 
   /// A setting that 3.3 moved below `nacos.plugin`.
   ///

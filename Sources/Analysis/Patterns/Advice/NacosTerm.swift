@@ -2,7 +2,7 @@
 package struct NacosTerm: Sendable {
   struct Spelling: Sendable {
     let name: String
-    let versions: VersionRange
+    var versions: VersionRange
   }
 
   /// Oldest first, without gaps.
@@ -28,9 +28,7 @@ package struct NacosTerm: Sendable {
   /// The term with the name that it had before `version`.
   func formerly(_ name: String, before version: ServerVersion) -> NacosTerm {
     var term = self
-    let first = spellings[0]
-    term.spellings[0] = Spelling(
-      name: first.name, versions: VersionRange(since: version, before: first.versions.before))
+    term.spellings[0].versions.since = version
     term.spellings.insert(Spelling(name: name, versions: VersionRange(before: version)), at: 0)
     term.usual += 1
     return term
@@ -41,12 +39,8 @@ package struct NacosTerm: Sendable {
     _ name: String, since version: ServerVersion, keepsAlias: Bool, breaksAdvice: Bool
   ) -> NacosTerm {
     var term = self
-    let last = term.spellings.removeLast()
-    term.spellings += [
-      Spelling(
-        name: last.name, versions: VersionRange(since: last.versions.since, before: version)),
-      Spelling(name: name, versions: VersionRange(since: version)),
-    ]
+    term.spellings[spellings.count - 1].versions.before = version
+    term.spellings.append(Spelling(name: name, versions: VersionRange(since: version)))
     (term.hasAlias, term.namesLater) = (keepsAlias, breaksAdvice)
     return term
   }

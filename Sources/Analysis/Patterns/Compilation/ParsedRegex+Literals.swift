@@ -139,21 +139,15 @@ struct ByteSet: Sendable, Equatable {
     for byte in bytes { insert(byte) }
   }
 
+  private init(bitmap: SIMD4<UInt64>) { words = bitmap }
+
   func contains(_ byte: UInt8) -> Bool { words[Int(byte >> 6)] >> UInt64(byte & 63) & 1 != 0 }
 
   mutating func insert(_ byte: UInt8) { words[Int(byte >> 6)] |= 1 << UInt64(byte & 63) }
 
-  var inverted: ByteSet {
-    var set = self
-    set.words = ~words
-    return set
-  }
+  var inverted: ByteSet { ByteSet(bitmap: ~words) }
 
-  func union(_ other: ByteSet) -> ByteSet {
-    var set = self
-    set.words |= other.words
-    return set
-  }
+  func union(_ other: ByteSet) -> ByteSet { ByteSet(bitmap: words | other.words) }
 
   func isDisjoint(with other: ByteSet) -> Bool { words & other.words == SIMD4() }
 

@@ -85,13 +85,7 @@ extension PatternDefinition {
     (isHarmless, isErrorGroup) = (flags & 1 != 0, flags & 2 != 0)
     text.code(&logs, of: .unknown) { $0.code(&$1) }
     text.code(&isReason)
-    var hasTrouble = declaredError != nil
-    text.code(&hasTrouble)
-    if hasTrouble {
-      var fault = declaredError ?? ErrorDefinition()
-      fault.code(through: &text)
-      declaredError = fault
-    }
+    text.code(optional: &declaredError, of: ErrorDefinition()) { $1.code(through: &$0) }
     guard isExpression else { return }
     tables.literals.code(through: &text)
     tables.program.code(through: &text)

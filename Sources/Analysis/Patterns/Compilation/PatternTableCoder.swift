@@ -140,13 +140,17 @@ struct PatternTableCoder {
     if bytes.count != count.magnitude { isMalformed = true }
   }
 
-  /// Encodes or decodes an optional value as a list of at most one element.
+  /// Encodes or decodes an optional value, preceded by whether it is present.
   mutating func code<Value>(
-    optional: inout Value?, of blank: Value, _ value: (inout PatternTableCoder, inout Value) -> Void
+    optional: inout Value?, of blank: @autoclosure () -> Value,
+    _ value: (inout PatternTableCoder, inout Value) -> Void
   ) {
-    var list = optional.map { [$0] } ?? []
-    code(&list, of: blank, value)
-    optional = list.first
+    var isPresent = optional != nil
+    code(&isPresent)
+    guard isPresent else { return }
+    var present = optional ?? blank()
+    value(&self, &present)
+    optional = present
   }
 
   /// Encodes or decodes a list, preceded by its element count.

@@ -175,16 +175,8 @@ package struct ErrorDefinition: Equatable, Sendable {
 
   /// Whether any text contains the placeholder `name`; fast enough to call for each record.
   package func hasPlaceholder(_ name: String) -> Bool {
-    let place = Array("\(name)}".utf8)
-    func isIn(_ text: String) -> Bool {
-      let utf8 = text.utf8
-      var at = 0
-      while let brace = ByteSearch.find(UInt8(ascii: "{"), in: utf8.span, from: at) {
-        if ByteSearch.hasPrefix(place, in: utf8.span, from: brace + 1) { return true }
-        at = brace + 1
-      }
-      return false
-    }
+    let place = [Array("\(name)}".utf8)]
+    func isIn(_ text: String) -> Bool { AdviceTemplate.hasBrace(in: text, followedBy: place) }
     // Most placeholders are in the title, which can be searched without copying the other texts.
     return words.title.contains(where: isIn)
       || (words.texts.dropFirst() + (mistaken?.words.texts ?? [])).contains {
@@ -199,9 +191,7 @@ extension ErrorDefinition.ErrorTexts {
   }
 
   fileprivate mutating func code(through text: inout PatternTableCoder) {
-    text.code(optional: &clusterRemedy, of: Bilingual("")) {
-      $1.code(through: &$0)
-    }
+    text.code(optional: &clusterRemedy, of: Bilingual("")) { $1.code(through: &$0) }
     text.code(optional: &lastResort, of: LastResortRemedy(risk: .data, text: Bilingual(""))) {
       $1.code(through: &$0)
     }

@@ -46,7 +46,7 @@ package struct PatternSampleChecker: ~Copyable {
     if isThorough, case .expression(let source) = pattern.shape {
       checkExpression(source, index, pattern)
     }
-    for refusal in pattern.refuses where matches(index, pattern, Array(refusal.line.utf8)) {
+    for refusal in pattern.refuses where matches(index, Array(refusal.line.utf8)) {
       report(pattern, refusal.place, PatternWords.notRefused)
     }
   }
@@ -89,7 +89,7 @@ package struct PatternSampleChecker: ~Copyable {
     _ sample: PatternDefinition.Sample, of pattern: PatternDefinition, _ index: PatternIndex
   ) {
     let bytes = Array(sample.line.utf8)
-    guard matches(index, pattern, bytes) else {
+    guard matches(index, bytes) else {
       report(pattern, sample.place, PatternWords.unmatched)
       return
     }
@@ -98,8 +98,7 @@ package struct PatternSampleChecker: ~Copyable {
     for log in pattern.logs {
       // Dispatch must select this pattern, and no other pattern may match.
       for other in patternsByLog[log] ?? []
-      where other != index && matches(other, set[other], bytes) && !isCatchAll(other, after: index)
-      {
+      where other != index && matches(other, bytes) && !isCatchAll(other, after: index) {
         report(pattern, sample.place, PatternWords.ambiguous(other: set[other].id, log: log.name))
       }
       if case .expression = pattern.shape,
@@ -169,11 +168,9 @@ package struct PatternSampleChecker: ~Copyable {
   }
 
   /// Whether a line matches the pattern; request patterns are looked up in the request table.
-  private mutating func matches(
-    _ index: PatternIndex, _ pattern: PatternDefinition, _ bytes: [UInt8]
-  ) -> Bool {
+  private mutating func matches(_ index: PatternIndex, _ bytes: [UInt8]) -> Bool {
     let whole = ByteRange(0, bytes.count)
-    switch pattern.shape {
+    switch set[index].shape {
     case .expression: return matcher.matches(index, record: whole, in: bytes.span)
     case .request:
       guard let line = AccessLogLine(bytes.span, message: whole) else { return false }

@@ -20,9 +20,7 @@ package struct RequestPatternTable: Sendable {
 
   /// Adds a request in pattern-file syntax; among duplicates the first wins.
   mutating func add(method: String, path: String, _ pattern: PatternIndex) {
-    var text = method
-    let known: Method? =
-      method == "*" ? nil : text.withUTF8 { unsafe Self.method(Span(_unsafeElements: $0)) }
+    let known: Method? = method == "*" ? nil : Self.method(method.utf8.span)
     if path.hasSuffix("*") {
       wildcardRoutes.append(
         WildcardRoute(method: known, head: Array(path.utf8.dropLast()), pattern: pattern))
