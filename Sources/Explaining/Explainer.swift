@@ -106,9 +106,8 @@ package struct Explainer: ~Copyable {
 
   private mutating func explain(_ body: (Explanation) -> Void) {
     for record in framer.batch.records {
-      let bytes = Array(framer.batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
       let first = Int(record.ref.line)
-      for piece in RecordInterpreter.pieces(of: record, bytes) {
+      for piece in RecordInterpreter.pieces(of: record, in: framer.batch.buffer) {
         let line = first + piece.line
         let own = lineOrigins.filter { $0.fed >= line && $0.fed < line + piece.lineCount }
         let hint = own.first { $0.log != .unknown }?.log ?? self.hint

@@ -37,7 +37,8 @@ final class RecordInterpreter {
   /// Splits a paragraph without a timestamp into one record per line, since users paste bare messages.
   ///
   /// Continuation lines, such as a stack trace, stay with the preceding line. A record with a timestamp is not split.
-  static func pieces(of record: Record, _ bytes: [UInt8]) -> [OwnedRecord] {
+  static func pieces(of record: Record, in buffer: [UInt8]) -> [OwnedRecord] {
+    let bytes = Array(buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
     var whole = record
     let shift = record.bytes.start
     whole.bytes = ByteRange(0, bytes.count)
@@ -112,8 +113,7 @@ final class RecordInterpreter {
     let count = framer.load(line[...])
     framer.cut(file: 0, offset: 0, endsFile: true)
     guard count > 0, let record = framer.batch.records.first else { return nil }
-    let bytes = Array(framer.batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
-    return pieces(of: record, bytes).first
+    return pieces(of: record, in: framer.batch.buffer).first
   }
 
   /// Returns the patterns that match a record, each with the logs in which it matches.
@@ -196,11 +196,11 @@ final class RecordInterpreter {
       return made
     }
     let near = nearest(piece, tried)
-    if let cut = cut(near, piece) ?? frontMissing(near, piece) {
-      made.interpretations = [cut]
+    if let truncated = truncated(piece, like: near) {
+      made.interpretations = [truncated]
     } else {
       made.unknownError = classified.unknown
-      made.nearest = near.map(\.near)
+      made.nearest = near.map { .init(pattern: plan.patterns[$0.pattern], byte: $0.reach) }
     }
     return made
   }
@@ -211,40 +211,26 @@ final class RecordInterpreter {
   private static let minSharedFraction = 0.75
   private static let minTruncatedBytes = 24
 
-  /// Interprets a record as a match with its end cut off; nil if no pattern fits well enough.
-  private func cut(_ near: [Neighbour], _ piece: OwnedRecord) -> Explanation.Interpretation? {
-    let count = piece.record.message.count
-    guard count >= RecordInterpreter.minTruncatedBytes,
-      let best = near.first(where: {
-        $0.near.byte == count && $0.shared >= RecordInterpreter.minSharedFraction
-      }),
-      case .expression = best.near.pattern.shape
-    else { return nil }
-    let pattern = best.near.pattern
-    return Explanation.Interpretation(logs: pattern.logs, pattern: pattern, isTruncated: true)
-  }
-
-  /// Interprets a record without a timestamp as a match with its beginning cut off; nil if no pattern fits well enough.
-  private func frontMissing(_ near: [Neighbour], _ piece: OwnedRecord) -> Explanation
-    .Interpretation?
-  {
-    guard piece.record.timestamp == Record.noTimestamp,
-      piece.record.message.count >= RecordInterpreter.minTruncatedBytes
-    else { return nil }
+  /// Interprets a record as a match that lacks its end or, without a timestamp, its beginning; nil if no pattern fits.
+  private func truncated(
+    _ piece: OwnedRecord, like near: [SimilarPatternFinder.NearMatch]
+  ) -> Explanation.Interpretation? {
     let message = Array(piece[piece.record.message])
-    for neighbour in near where neighbour.shared >= RecordInterpreter.minSharedFraction {
-      let pattern = neighbour.near.pattern
-      guard case .expression = pattern.shape, let index = plan.patterns.index(of: pattern.id),
-        TruncatedLineMatcher.fits(message, pattern, index, &matcher)
-      else { continue }
+    guard message.count >= RecordInterpreter.minTruncatedBytes else { return nil }
+    let similar = near.filter { $0.shared >= RecordInterpreter.minSharedFraction }
+    if let best = similar.first(where: { $0.reach == message.count }) {
+      let pattern = plan.patterns[best.pattern]
+      return Explanation.Interpretation(logs: pattern.logs, pattern: pattern, isTruncated: true)
+    }
+    guard piece.record.timestamp == Record.noTimestamp else { return nil }
+    for index in similar.map(\.pattern) {
+      let pattern = plan.patterns[index]
+      guard TruncatedLineMatcher.fits(message, pattern, index, &matcher) else { continue }
       return Explanation.Interpretation(
         logs: pattern.logs, pattern: pattern, isTruncated: true, isFrontMissing: true)
     }
     return nil
   }
-
-  /// A pattern that nearly matches, and the fraction of the record's words found in its sample.
-  private typealias Neighbour = (near: Explanation.NearMatch, shared: Double)
 
   /// Interprets a bare request, which produces no event because it is unknown whether, or by which node, it was
   /// answered.
@@ -367,7 +353,7 @@ final class RecordInterpreter {
 
   // MARK: near matches
 
-  private func nearest(_ piece: OwnedRecord, _ log: LogKind) -> [Neighbour] {
+  private func nearest(_ piece: OwnedRecord, _ log: LogKind) -> [SimilarPatternFinder.NearMatch] {
     if neighbours == nil { neighbours = SimilarPatternFinder(plan.patterns) }
     let message = piece.record.message
     let bytes = piece.bytes.span
@@ -377,11 +363,9 @@ final class RecordInterpreter {
       let tail = RequestPatternTable.apiPath(of: line.path, in: bytes)
       let method = RecordInterpreter.text(line.method, piece.bytes)
       let path = RecordInterpreter.text(tail, piece.bytes)
-      let near = neighbours?.requests(like: method, path) ?? []
-      let start = Int(tail.start - message.start)
-      return near.map {
-        (Explanation.NearMatch(pattern: plan.patterns[$0.pattern], byte: start + $0.reach), 0)
-      }
+      var near = neighbours?.requests(like: method, path) ?? []
+      for index in near.indices { near[index].reach += Int(tail.start - message.start) }
+      return near
     }
     let wanted = plan.patterns.definitions.indices
       .filter {
@@ -390,10 +374,7 @@ final class RecordInterpreter {
       }
       .map { PatternIndex($0) }
     let span = bytes.extracting(Int(message.start)..<Int(message.end))
-    let near = neighbours?.nearest(to: span, among: wanted) ?? []
-    return near.map {
-      (Explanation.NearMatch(pattern: plan.patterns[$0.pattern], byte: $0.reach), $0.shared)
-    }
+    return neighbours?.nearest(to: span, among: wanted) ?? []
   }
 
   private static func text(_ range: ByteRange, _ bytes: [UInt8]) -> String {
