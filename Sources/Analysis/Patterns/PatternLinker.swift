@@ -27,18 +27,14 @@ struct PatternLinker {
     }
     // An override keeps the position of the reason it replaces. Moving a general reason to the front would hide specific ones.
     let positioned = Set(builtInReasons)
-    let added = byPriority(definitions.indices.filter { !positioned.contains($0) })
+    let added = definitions.indices.filter { !positioned.contains($0) }
+      .sorted { definitions[$0].priority > definitions[$1].priority }
     let reasons = try applyingBefore(
       to: (added + builtInReasons).filter { definitions[$0].isReason }, builtIn: false)
     let all = Array(0..<builtInCount) + added.filter { $0 >= builtInCount }
     for index in definitions.indices { try resolveReferences(at: index) }
     let unordered = definitions
     definitions = (all.filter { !unordered[$0].isReason } + reasons).map { unordered[$0] }
-  }
-
-  /// Sorts pattern indices by descending priority, keeping the order of equal ones.
-  private func byPriority(_ indices: [Int]) -> [Int] {
-    indices.sorted { definitions[$0].priority > definitions[$1].priority }
   }
 
   private mutating func add(_ pattern: PatternDefinition) throws(YamlFileError) {

@@ -24,8 +24,4 @@ package struct CollectorPause: Sendable, Equatable {
   /// The line that identifies the pause, and the hash of its text.
   package var line: RecordRef
   package var digest: UInt64 = 0
-
-  package init(localStart: Int64, zoneMinutes: Int, line: RecordRef) {
-    (self.localStart, self.zoneMinutes, self.line) = (localStart, zoneMinutes, line)
-  }
 }

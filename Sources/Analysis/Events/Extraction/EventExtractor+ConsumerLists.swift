@@ -178,8 +178,7 @@ extension EventExtractor {
       namespace: captured[.namespace], group: captured[.group], name: key, in: buffer, names: names)
     guard !service.isNone else { return nil }
     line.template.service = service
-    var scanner = InstanceJSONScanner(
-      from: Int(captured[.json].start), to: Int(captured[.json].end))
+    var scanner = captured.jsonScanner
     for found in scanner.array(in: buffer) {
       let address = cache.address(ip: found.ip, port: found.port, in: buffer, names: names)
       guard !address.isNone else { continue }

@@ -104,8 +104,7 @@ extension EventExtractor {
   private mutating func listService(in buffer: Span<UInt8>, names: SymbolTable) -> ServiceID {
     cache.service(
       namespace: captured[.namespace], group: captured[.group], name: captured[.service],
-      in: buffer,
-      names: names)
+      in: buffer, names: names)
   }
 
   /// Returns the distinct `ip:port` addresses in the captured instance list, in order.
@@ -169,8 +168,7 @@ extension EventExtractor {
     _ service: ServiceID, in buffer: Span<UInt8>, names: SymbolTable
   ) -> [DatumInstanceState]? {
     guard captured[.json].exists else { return nil }
-    var scanner = InstanceJSONScanner(
-      from: Int(captured[.json].start), to: Int(captured[.json].end))
+    var scanner = captured.jsonScanner
     guard scanner.openList(in: buffer) else { return nil }
     var entries: [DatumInstanceState] = []
     while let found = scanner.next(in: buffer) {

@@ -177,8 +177,7 @@ extension EventExtractor {
 
   mutating func fillInstanceJSON(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
     guard captured[.json].exists else { return }
-    var scanner = InstanceJSONScanner(
-      from: Int(captured[.json].start), to: Int(captured[.json].end))
+    var scanner = captured.jsonScanner
     guard let found = scanner.object(in: buffer) else { return }
     let address = cache.address(ip: found.ip, port: found.port, in: buffer, names: names)
     if event.service.isNone {

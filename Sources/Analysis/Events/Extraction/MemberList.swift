@@ -66,12 +66,7 @@ package enum MemberList {
     let host = address.dropFirst(isIPv6 ? 1 : 0).prefix { $0 != (isIPv6 ? "]" : ":") }
     let port = address.dropFirst(host.count + (isIPv6 ? 2 : 0))
     let isHost = host.utf8.allSatisfy { byte in
-      switch byte {
-      case 0x30...0x39, 0x41...0x46, 0x61...0x66, UInt8(ascii: "."): true
-      case UInt8(ascii: ":"): isIPv6
-      case 0x47...0x5A, 0x67...0x7A, UInt8(ascii: "-"), UInt8(ascii: "_"): !isIPv6
-      default: false
-      }
+      isIPv6 ? byte.isHexDigit || ".:".utf8.contains(byte) : byte.isKeyCharacter
     }
     guard isHost, !host.isEmpty else { return nil }
     if port.isEmpty { return "\(address):8848" }

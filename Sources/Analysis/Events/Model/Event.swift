@@ -142,7 +142,9 @@ extension Event {
   /// Whether a `switchChanged` event changes the setting only on the node that received the request.
   package var appliesToOneNode: Bool { b == 1 }
   /// The purpose of a `peerRequest` event.
-  package var peerRequest: PeerRequestKind { PeerRequestKind(rawValue: b) ?? .other }
+  package var peerRequest: PeerRequestKind {
+    PeerRequestKind.allCases.dropFirst(Int(max(0, b))).first ?? .other
+  }
 }
 
 // Pushes

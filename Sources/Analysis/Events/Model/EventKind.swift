@@ -38,7 +38,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case catalogRead = "catalog-read"
   /// An HTTP request between Nacos servers, for Distro, raft, status or a cluster report.
   ///
-  /// Fields: b = the raw value of a `PeerRequestKind`. For checksums, statuses and reports, only the first per remote
+  /// Fields: b = the position of a `PeerRequestKind`. For checksums, statuses and reports, only the first per remote
   /// address and source enters the merged timeline.
   case peerRequest = "peer-request"
   /// A request to change a runtime setting of Nacos (PUT operator/switches).

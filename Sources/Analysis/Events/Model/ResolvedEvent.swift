@@ -71,7 +71,7 @@ extension Event {
     switch kind {
     case .register, .deregister, .update, .beat, .beatRefused, .listRead, .catalogRead,
       .peerRequest:
-      if kind == .peerRequest { parts.add("request", peerRequest.name) }
+      if kind == .peerRequest { parts.add("request", peerRequest.rawValue) }
       parts.add("status", Int64(status))
       if a >= 0 { parts.add("bytes", a) }
       parts.add("tookMs", Int64(took))
@@ -252,30 +252,23 @@ extension EventKind {
   }
 }
 
-/// The purpose of an HTTP request between Nacos servers; pattern files set it by raw value (`set: {b: 1}`).
-package enum PeerRequestKind: Int64, CaseIterable, Sendable {
+/// The purpose of an HTTP request between Nacos servers; the raw value is its name in exported events.
+///
+/// Pattern files set it by its position in this list (`set: {b: 1}`), so the order must not change.
+package enum PeerRequestKind: String, CaseIterable, Sendable {
   case other
-  case datumPut, checksumPut, datumGet, datumsGet
-  case serviceStatus, clusterReport, serverStatus, instanceStatuses, raft
+  case datumPut = "datum-put"
+  case checksumPut = "checksum-put"
+  case datumGet = "datum-get"
+  case datumsGet = "datums-get"
+  case serviceStatus = "service-status"
+  case clusterReport = "cluster-report"
+  case serverStatus = "server-status"
+  case instanceStatuses = "instance-statuses"
+  case raft
 
   /// Whether the request transfers instance lists, rather than only reporting or checking status.
   package var carriesData: Bool { self == .datumPut || self == .datumGet || self == .datumsGet }
-
-  /// The name used in exported events.
-  package var name: String {
-    switch self {
-    case .other: "other"
-    case .datumPut: "datum-put"
-    case .checksumPut: "checksum-put"
-    case .datumGet: "datum-get"
-    case .datumsGet: "datums-get"
-    case .serviceStatus: "service-status"
-    case .clusterReport: "cluster-report"
-    case .serverStatus: "server-status"
-    case .instanceStatuses: "instance-statuses"
-    case .raft: "raft"
-    }
-  }
 }
 
 /// The load-balancing weight of an instance.

@@ -87,6 +87,9 @@ struct CapturedFields {
     return name.exists ? name : self[.subscriber]
   }
   var isForSubscriber: Bool { has(.subscriber) }
+  var jsonScanner: InstanceJSONScanner {
+    InstanceJSONScanner(from: Int(self[.json].start), to: Int(self[.json].end))
+  }
 
   /// Returns the integer captured for a slot, or nil if there is none.
   @inline(__always)

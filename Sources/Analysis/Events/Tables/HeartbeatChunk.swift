@@ -36,8 +36,6 @@ struct HeartbeatChunk: Sendable {
   private var offset: Int64 = 0
   private var line: UInt32 = 0
 
-  init() {}
-
   /// Removes all heartbeats, keeping the allocated capacity.
   mutating func removeAll() {
     rows.removeAll(keepingCapacity: true)

@@ -57,8 +57,7 @@ package struct HeartbeatTable: Sendable {
   }
 
   private mutating func startChunk(at number: UInt32) {
-    var fresh = spare ?? HeartbeatChunk()
-    spare = nil
+    var fresh = spare.take() ?? HeartbeatChunk()
     swap(&fresh, &tail)
     full.append(fresh)
     tailFirst = number

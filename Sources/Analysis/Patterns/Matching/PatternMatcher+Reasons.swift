@@ -104,7 +104,6 @@ extension PatternMatcher {
       let reason = set.reasons[place]
       guard matches(reason: reason, line: line, in: buffer, anyCase: anyCase) else { continue }
       let standing = standing(of: reason)
-      let isWrapper = standing.isWrapper
       let rank = place + standing.tier * set.reasons.count
       if rank < best?.rank ?? .max {
         var groups = [ByteRange](repeating: .none, count: capturedCount + 1)
@@ -113,7 +112,7 @@ extension PatternMatcher {
         }
         if groups != lastReasonGroups { lastReasonGroups = groups }
         best = ReasonMatch(
-          reason: reason, rank: rank, isWrapper: isWrapper, groups: lastReasonGroups)
+          reason: reason, rank: rank, isWrapper: standing.isWrapper, groups: lastReasonGroups)
       }
       // Within a line the first reason wins, even a notice: it is more specific than a later, general warning.
       if standing.isFinal { break }

@@ -30,7 +30,7 @@ public struct PatternMatcher: ~Copyable {
   /// The compiled expression of each pattern, or nil until this worker first needs it.
   ///
   /// Unmanaged, because a retain per record would be shared by all workers; `set` owns them.
-  private var compiled: [Unmanaged<LazyCompiledRegex.Compiled>?]
+  private var compiled: [Unmanaged<LineExpression>?]
   /// For each pattern, whether PCRE2 failed to compile it; such patterns are not retried.
   private var broken: [Bool]
   /// Caches the recent matches of the slow path.
@@ -52,7 +52,7 @@ public struct PatternMatcher: ~Copyable {
   /// The filters built so far, by pattern index.
   var reasonFilters: [Int: TrigramFilter] = [:]
   /// Case-insensitive compilations of reason patterns, by pattern index.
-  private var caseless: [Int: LazyCompiledRegex.Compiled] = [:]
+  private var caseless: [Int: LineExpression] = [:]
   /// The number of lines after which prefilters are built; a short log would not repay their cost.
   let prefilterThreshold: Int
 
