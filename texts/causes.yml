@@ -135,14 +135,20 @@ Delivery.Reason:
   otherKind: {en: 'nothing was removed, because the request and the instance do not match: one is ephemeral, the other is persistent', zh: '没有移除任何实例：请求针对临时实例而该实例是持久实例，或相反'}
   hiddenBody: {en: 'the parameters are in the request body, which is not logged', zh: '参数在请求体中，而日志不记录请求体'}
 
-# Why it is not known what a node listed.
-WordingDoubt:
+# Why it is not known what a node or a consumer listed.
+Facts.Timeline.Doubt:
   sharedAddress: {en: 'several instances share that address, and no line names the port of the one that is listed', zh: '多个实例共用该地址，日志中没有说明列出的是哪个端口'}
   notNamed: {en: 'no line of the node names the instance', zh: '该节点的日志没有提及该实例'}
   onlySizes: {en: 'an instance changed, and the node logs only the size of the list', zh: '有实例发生变化，而该节点只记录列表的大小'}
   heldTwice: {en: 'the node may still hold an earlier connection of the provider', zh: '该节点可能仍保留着提供者的旧连接'}
   wasDown: {en: 'the node was not running', zh: '该节点没有运行'}
   stoodStill: {en: 'the node was paused', zh: '该节点停顿'}
+  noList: {en: 'the consumer had logged no list of the service', zh: '该消费者尚未记录此服务的实例列表'}
+  consumerStopped: {en: 'the consumer had stopped', zh: '该消费者已停止'}
+  # These read as in Delivery.Reason.
+  noLog: {en: 'the naming logs of that node were not read for that time', zh: '没有读取到该节点覆盖该时段的 naming 日志'}
+  silent: {en: 'the log of that node continues, but does not show the change', zh: '该节点有后续日志，但其中没有该变更'}
+  noPush: {en: 'that node pushed no list that could show the change, usually because it had no subscriber', zh: '该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者'}
 
 # Why the present state of an instance is unknown, or differs from the last request. `{node}` is a node or a consumer.
 ListingReason:

@@ -1077,8 +1077,6 @@ Facts.Timeline.State:
 WordingConsumer:
   disconnected: {en: 'not connected to Nacos', zh: '未连上 Nacos'}
   noAddress: {en: '(no address)', zh: '（无地址）'}
-  stopped: {en: 'the consumer had stopped', zh: '该消费者已停止'}
-  noList: {en: 'the consumer had logged no list of the service', zh: '该消费者尚未记录此服务的实例列表'}
   notDrawn: {en: '{count} more {count|consumer is|consumers are} not shown.', zh: '另有 {count} 个消费者未画出。'}
   kept: {en: '{consumer} kept {instance} until {time}', zh: '{consumer} 将 {instance} 保留到 {time}'}
   keptFromNode: {en: '{consumer} gets its lists from {node} and kept {instance} until {time}', zh: '{consumer} 从 {node} 获取实例列表，将 {instance} 保留到 {time}'}

@@ -1,24 +1,6 @@
 import Primitives
 
 // Why a state is unknown, or a cause is or is not likely.
-extension Facts.Timeline.Doubt: MessageArgument {
-  package var message: Message {
-    switch self {
-    case .wasDown: WordingDoubt.wasDown.message
-    case .stoodStill: WordingDoubt.stoodStill.message
-    case .sharedAddress: WordingDoubt.sharedAddress.message
-    case .notNamed: WordingDoubt.notNamed.message
-    case .onlySizes: WordingDoubt.onlySizes.message
-    case .heldTwice: WordingDoubt.heldTwice.message
-    case .noLog: Delivery.Reason.noLog.message
-    case .silent: Delivery.Reason.silent.message
-    case .noPush: Delivery.Reason.noPush.message
-    case .noList: WordingConsumer.noList.message
-    case .consumerStopped: WordingConsumer.stopped.message
-    }
-  }
-}
-
 extension ClusterStatus.Reason: MessageArgument {
   /// A whole sentence that names the node: why its state is unknown and which log would show it, or why it lags.
   package var message: Message {
