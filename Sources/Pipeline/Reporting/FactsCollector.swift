@@ -316,19 +316,14 @@ struct FactsCollector {
     }
     for source in sources {
       let (run, file) = (source.run, InputText(source.files.first?.shown ?? ""))
+      func addLoss(_ reason: Facts.InputProblem.Reason) {
+        made.append(.init(file, reason))
+        made[made.count - 1].isPastLoss = true
+      }
       let total = run.coverage.total
-      if total.cutRecords > 0 {
-        made.append(
-          .init(file, .cut(bytes: total.cutBytes, records: total.cutRecords)))
-        made[made.count - 1].isPastLoss = true
-      }
+      if total.cutRecords > 0 { addLoss(.cut(bytes: total.cutBytes, records: total.cutRecords)) }
       let crowd = run.reader.crowdedOut.records
-      if crowd > 0 {
-        made.append(
-          .init(file, .crowded(most: SourceReader.maxRecordsPerSecond, records: crowd))
-        )
-        made[made.count - 1].isPastLoss = true
-      }
+      if crowd > 0 { addLoss(.crowded(most: SourceReader.maxRecordsPerSecond, records: crowd)) }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
       if run.isMostlyUnknown, !run.timestamps.isMostlyUnread {
         made.append(
