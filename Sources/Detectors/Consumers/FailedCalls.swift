@@ -68,11 +68,4 @@ package struct FailedCalls: Sendable {
   package var missingLogs: [MissingLog] = []
   /// The services and addresses as the errors name them.
   var loggedTargets: Set<NameID> = []
-
-  package init(consumer: NodeID, count: Int, first: Instant, last: Instant) {
-    self.consumer = consumer
-    self.count = count
-    self.first = first
-    self.last = last
-  }
 }

@@ -6,22 +6,15 @@ import Detectors
 // Records the members, logs and periods that were not read.
 extension FactsBuilder {
   /// Files were left out on purpose, because they were last written before the period of interest.
-  package struct AgeLimit {
-    /// The length of that period; nil if it is the whole span of the input.
-    let ms: Int64?
-    /// Whether a log of a node may have such files.
-    let appliesTo: (InputText, LogKind) -> Bool
-
-    package init(ms: Int64?, appliesTo: @escaping (InputText, LogKind) -> Bool) {
-      self.ms = ms
-      self.appliesTo = appliesTo
-    }
-  }
+  ///
+  /// `ms` is the length of that period, or nil if it is the whole span of the input. `appliesTo` says whether a log of
+  /// a node may have such files.
+  package typealias AgeLimit = (ms: Int64?, appliesTo: (InputText, LogKind) -> Bool)
 
   /// Fills `gaps`, and the gaps of each log.
   func addGaps(besides problems: [NodeProblem]) {
     guard hasServers, facts.input.hasRecords else { return }
-    if let search { facts.gaps = [Facts.Gap(.search(term: search.term))] }
+    if let search { facts.gaps = [Facts.Gap(kind: .search(term: search.term))] }
     // A search explains every line, log and member that it lacks.
     guard search?.hasRoutineLines != false else { return }
     facts.gaps += unreadMembers
@@ -33,8 +26,8 @@ extension FactsBuilder {
         facts.nodes[index].logs[place].gaps = own.filter { $0.log?.name == log.log }.map(\.period)
       }
     }
-    let merged = periods.grouped { Facts.Gap($0.kind, log: $0.log, period: $0.period) }.map {
-      Facts.Gap($0[0].kind, nodes: $0.flatMap(\.nodes), log: $0[0].log, period: $0[0].period)
+    let merged = periods.grouped { Facts.Gap(kind: $0.kind, log: $0.log, period: $0.period) }.map {
+      Facts.Gap(kind: $0[0].kind, nodes: $0.flatMap(\.nodes), log: $0[0].log, period: $0[0].period)
     }
     facts.gaps += merged.sorted(on: \.period.durationMs, by: >) + missingLogs
   }
@@ -71,7 +64,7 @@ extension FactsBuilder {
       guard !names.isEmpty else { return nil }
       let count = min(names.count, members.count - readCount)
       let period = Facts.Interval(to: until == .distantFuture ? nil : until.milliseconds)
-      return Facts.Gap(.members(count: count), nodes: names, period: period)
+      return Facts.Gap(kind: .members(count: count), nodes: names, period: period)
     }.prefix(1).map(\.self)
   }
 
@@ -86,7 +79,7 @@ extension FactsBuilder {
         // A node without subscribers has an empty push log, but an empty access log may be one that is switched off.
         return !node.logs.contains { $0.log == log.name && (log != .access || $0.bytes > 0) }
       }
-      return lacking.isEmpty ? nil : Facts.Gap(.log, nodes: lacking.map(\.0.id), log: log)
+      return lacking.isEmpty ? nil : Facts.Gap(kind: .log, nodes: lacking.map(\.0.id), log: log)
     }
   }
 
@@ -100,7 +93,8 @@ extension FactsBuilder {
       .filter { gap in gap.period.upperBound > horizon && !own.contains { $0.explains(gap) } }
       .map { gap in
         let period = Facts.Interval(gap.period.lowerBound, gap.period.upperBound)
-        return Facts.Gap(.init(gap.reason), nodes: [nodeName(node)], log: gap.log, period: period)
+        return Facts.Gap(
+          kind: .init(gap.reason), nodes: [nodeName(node)], log: gap.log, period: period)
       }
   }
 }

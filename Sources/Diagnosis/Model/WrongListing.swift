@@ -30,32 +30,7 @@ extension Facts {
     /// The hosts that held the wrong list, as far as the node's push log shows them.
     package var subscribers: [InputText] = []
     var roster: ServiceRoster?
-    private var emptyRange: Range<Instant>?
-
-    package init(
-      _ kind: Kind, _ subject: Subject, on node: InputText, from: Int64, to: Int64,
-      isOver: Bool = true
-    ) {
-      self.kind = kind
-      self.subject = subject
-      self.node = node
-      self.from = from
-      self.to = to
-      self.isOver = isOver
-    }
-
-    /// Names a row of the analysis; one that goes on lasts until `now`.
-    init(_ row: Detectors.WrongListing, _ subject: Subject, on node: InputText, at now: Instant) {
-      self.init(
-        row.kind, subject, on: node, from: row.from.milliseconds, to: (row.to ?? now).milliseconds,
-        isOver: row.to != nil)
-      isCutShort = row.isCutShort
-      isCertain = row.isCertain
-      mechanism = row.mechanism
-      drop = row.drop
-      roster = row.roster
-      emptyRange = row.emptyPeriod
-    }
+    var emptyRange: Range<Instant>?
 
     /// The part of the row in which the node listed no healthy instance of the service.
     package var whileEmpty: Self? {
@@ -85,6 +60,18 @@ extension Facts {
   package var lastMoment: Int64? {
     guard let end = span.to, let shutdown else { return span.to }
     return min(end, shutdown - Tolerance.clientsLeave)
+  }
+}
+
+extension Facts.WrongListing {
+  /// Names a row of the analysis; one that goes on lasts until `now`.
+  init(_ row: Detectors.WrongListing, _ subject: Facts.Subject, on node: InputText, at now: Instant)
+  {
+    self.init(
+      kind: row.kind, subject: subject, node: node, from: row.from.milliseconds,
+      to: (row.to ?? now).milliseconds, isOver: row.to != nil, isCutShort: row.isCutShort,
+      isCertain: row.isCertain, mechanism: row.mechanism, drop: row.drop, roster: row.roster,
+      emptyRange: row.emptyPeriod)
   }
 }
 

@@ -130,7 +130,7 @@ extension Facts.WrongListing {
   /// A stale row that lasts as long as its finding.
   init(_ subject: Facts.Subject, on node: InputText, reportedBy finding: Facts.Finding) {
     self.init(
-      .stale, subject, on: node, from: finding.start, to: finding.end,
+      kind: .stale, subject: subject, node: node, from: finding.start, to: finding.end,
       isOver: finding.healed == true)
     self.finding = finding.id
   }

@@ -95,7 +95,8 @@ extension Facts {
     timelines[index].nodes[place].replaceEnd(from: since, with: .shown)
     guard let delivery else { return }
     var row = WrongListing(
-      .stale, subject, on: sighting.node, from: removedAt, to: answer.at, isOver: false)
+      kind: .stale, subject: subject, node: sighting.node, from: removedAt, to: answer.at,
+      isOver: false)
     row.operations = [operations[delivery.operation].id]
     row.cause = operations[delivery.operation].deliveries[delivery.place].cause
     add(row)

@@ -41,14 +41,15 @@ extension FactsCollector {
 
   /// Nil if no file was left out for its age.
   var ageLimit: FactsBuilder.AgeLimit? {
-    if let age = plan.maxFetchedAgeMs { return .init(ms: age) { _, _ in true } }
+    if let age = plan.maxFetchedAgeMs { return (ms: age, appliesTo: { _, _ in true }) }
     let older = skipped.filter { $0.reason == .older }
     guard !older.isEmpty else { return nil }
-    return .init(ms: plan.lookback) { node, log in
+    func hasOlderFiles(_ node: InputText, _ log: LogKind) -> Bool {
       older.contains {
         InputText($0.node) == node && LogKind.of(fileName: $0.file.path.lastComponent.text) == log
       }
     }
+    return (ms: plan.lookback, appliesTo: hasOlderFiles)
   }
 
   private func count(_ file: SkippedFile) -> (row: Facts.SkippedInput, errors: [InputError]) {

@@ -136,8 +136,8 @@ struct IncidentTests {
       report.nodeProblems.append(problem)
       report.wrongListings += (0..<harm.instances).map { number in
         var row = Facts.WrongListing(
-          .missing, Self.instance("s\(index)-\(number)"), on: "node2", from: problem.start,
-          to: problem.start + harm.seconds * 1_000)
+          kind: .missing, subject: Self.instance("s\(index)-\(number)"), node: "node2",
+          from: problem.start, to: problem.start + harm.seconds * 1_000)
         row.cause = problem.id
         return row
       }

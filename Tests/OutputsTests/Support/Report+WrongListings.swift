@@ -9,8 +9,8 @@ extension Facts {
   mutating func addRowsOfFindings() {
     wrongListings = findings.filter { $0.subject.ip != nil }.map { one in
       var row = WrongListing(
-        one.matches(.expiredWhileBeating) ? .missing : .stale, one.subject,
-        on: one.nodes.affected.first ?? "", from: one.start, to: one.interval.to ?? one.start,
+        kind: one.matches(.expiredWhileBeating) ? .missing : .stale, subject: one.subject,
+        node: one.nodes.affected.first ?? "", from: one.start, to: one.interval.to ?? one.start,
         isOver: one.healed != false)
       row.finding = one.id
       return row
@@ -28,8 +28,8 @@ extension Facts {
           }
           let (from, to) = (max(period.from ?? removal, removal), period.to ?? span.to ?? removal)
           var row = WrongListing(
-            .stale, timeline.subject, on: history.node, from: from, to: to, isOver: period.to != nil
-          )
+            kind: .stale, subject: timeline.subject, node: history.node, from: from, to: to,
+            isOver: period.to != nil)
           row.operations = operations.filter { $0.subject.isSame(as: timeline.subject) }.map(\.id)
           return to - from > Timeline.usualDelayMs ? row : nil
         }

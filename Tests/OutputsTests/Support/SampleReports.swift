@@ -359,7 +359,7 @@ extension Facts {
   /// Gives the report nodes without an access log.
   mutating func setSampleNodes(count: Int) {
     nodes = (1...count).map { SampleReports.node($0) }
-    gaps = [Gap(.log, nodes: nodes.map(\.id), log: .access)]
+    gaps = [Gap(kind: .log, nodes: nodes.map(\.id), log: .access)]
   }
 }
 

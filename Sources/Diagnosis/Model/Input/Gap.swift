@@ -25,15 +25,6 @@ extension Facts {
     /// Unbounded if it is about the whole input.
     package var period = Interval()
 
-    package init(
-      _ kind: Kind, nodes: [InputText] = [], log: LogKind? = nil, period: Interval = Interval()
-    ) {
-      self.kind = kind
-      self.nodes = nodes
-      self.log = log
-      self.period = period
-    }
-
     package var isOfMembers: Bool { if case .members = kind { true } else { false } }
     package var isSearch: Bool { if case .search = kind { true } else { false } }
   }

@@ -72,20 +72,11 @@ package struct ClusterStatus: Sendable {
 
   package init() {}
 
-  package struct DamagedLog: Sendable {
-    /// The file and number of the last such line.
-    package var place: InputText
-    /// The name of the application that wrote the log; nil for a node.
-    package var application: InputText?
-    /// The time of the next intact record; nil if there is none.
-    package var until: Int64?
-
-    package init(place: InputText, application: InputText?, until: Int64?) {
-      self.place = place
-      self.application = application
-      self.until = until
-    }
-  }
+  /// A log with lines that were not understood.
+  ///
+  /// `place` is the file and number of the last such line. `application` is the application that wrote the log, or nil
+  /// for a node. `until` is the time of the next intact record, or nil if there is none.
+  package typealias DamagedLog = (place: InputText, application: InputText?, until: Int64?)
 
   package typealias State = ListingState
 
