@@ -969,8 +969,6 @@ package struct WordingConsumer: MessageArgument, Hashable {
   package let message: Message
   package static var `disconnected`: Self { Self(message: Message(generated: Bilingual("not connected to Nacos", "未连上 Nacos"))) }
   package static var `noAddress`: Self { Self(message: Message(generated: Bilingual("(no address)", "（无地址）"))) }
-  package static var `stopped`: Self { Self(message: Message(generated: Bilingual("the consumer had stopped", "该消费者已停止"))) }
-  package static var `noList`: Self { Self(message: Message(generated: Bilingual("the consumer had logged no list of the service", "该消费者尚未记录此服务的实例列表"))) }
   package static func `notDrawn`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|consumer is|consumers are} not shown.", "另有 {count} 个消费者未画出。"), ["count": count.message])) }
   package static func `kept`(consumer: any MessageArgument, instance: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} kept {instance} until {time}", "{consumer} 将 {instance} 保留到 {time}"), ["consumer": consumer.message, "instance": instance.message, "time": time.message])) }
   package static func `keptFromNode`(consumer: any MessageArgument, instance: any MessageArgument, node: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} gets its lists from {node} and kept {instance} until {time}", "{consumer} 从 {node} 获取实例列表，将 {instance} 保留到 {time}"), ["consumer": consumer.message, "instance": instance.message, "node": node.message, "time": time.message])) }

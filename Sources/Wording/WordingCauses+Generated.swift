@@ -103,9 +103,7 @@ extension Delivery.Reason: MessageArgument {
   }
 }
 
-package enum WordingDoubt: String, CaseIterable, Sendable { case `sharedAddress`, `notNamed`, `onlySizes`, `heldTwice`, `wasDown`, `stoodStill` }
-
-extension WordingDoubt: MessageArgument {
+extension Facts.Timeline.Doubt: MessageArgument {
   package var message: Message {
     switch self {
     case .`sharedAddress`: return Message(generated: Bilingual("several instances share that address, and no line names the port of the one that is listed", "多个实例共用该地址，日志中没有说明列出的是哪个端口"))
@@ -114,6 +112,11 @@ extension WordingDoubt: MessageArgument {
     case .`heldTwice`: return Message(generated: Bilingual("the node may still hold an earlier connection of the provider", "该节点可能仍保留着提供者的旧连接"))
     case .`wasDown`: return Message(generated: Bilingual("the node was not running", "该节点没有运行"))
     case .`stoodStill`: return Message(generated: Bilingual("the node was paused", "该节点停顿"))
+    case .`noList`: return Message(generated: Bilingual("the consumer had logged no list of the service", "该消费者尚未记录此服务的实例列表"))
+    case .`consumerStopped`: return Message(generated: Bilingual("the consumer had stopped", "该消费者已停止"))
+    case .`noLog`: return Message(generated: Bilingual("the naming logs of that node were not read for that time", "没有读取到该节点覆盖该时段的 naming 日志"))
+    case .`silent`: return Message(generated: Bilingual("the log of that node continues, but does not show the change", "该节点有后续日志，但其中没有该变更"))
+    case .`noPush`: return Message(generated: Bilingual("that node pushed no list that could show the change, usually because it had no subscriber", "该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者"))
     }
   }
 }

@@ -63,15 +63,18 @@ extension InstanceRecord {
     }
   }
 
-  /// True if the logs prove that a node lacked a change when it was due.
-  func isProved(lackOf change: Change, on index: Int, _ history: ClusterHistory) -> Bool {
+  /// True if the logs prove that a node lacked a change when it was due, or else just before `end`.
+  func isProved(lackOf change: Change, until end: Instant, on index: Int, _ history: ClusterHistory)
+    -> Bool
+  {
     let from = change.made.upperBound
     if change.kind.hides {
       return isProved(.stale, from: from, by: .removalNotReceived, on: index, history)
     }
     let due = from + Tolerance.usualSync
-    let isServing = tracks[index].step(at: due).state != .unknown
-    if change.kind == .registration, isServing, difference(at: due, on: index) == nil {
+    let known = tracks[index].step(at: due).state == .unknown ? end - 1 : due
+    let isServing = tracks[index].step(at: known).state != .unknown
+    if change.kind == .registration, isServing, difference(at: known, on: index) == nil {
       return false
     }
     return isProved(.missing, from: from, by: .registrationNotReceived, on: index, history)

@@ -87,7 +87,9 @@ extension InstanceRecord {
           history.lives.knowledge.starvation(on: index, at: arrival) != nil
         else { continue }
         (all[index].to, all[index].delayHigh, all[index].reason) = (nil, nil, .noPush)
-      } else if !delivery.isPresumed, !isProved(lackOf: change, on: index, history) {
+      } else if !delivery.isPresumed, let end = delivery.from,
+        !isProved(lackOf: change, until: end, on: index, history)
+      {
         all[index] = Delivery(delivery.node, .unknown, .noLog)
       }
     }

@@ -1,5 +1,6 @@
 """Compares each row of `sync` with the wrong listings of the same instance and node."""
 
+from collections.abc import Callable
 from typing import NamedTuple
 
 from .listings import BEFORE_SHUTDOWN_MS
@@ -13,6 +14,8 @@ LASTING_MS = 10_000
 SLACK_MS = 3000
 # A node gives nobody a list during these, so it can be late without a wrong listing.
 ABSENCES = ("down", "paused", "unreachable", "heap-full")
+# A provider counts as running until every node may have expired it: 30 s without a heartbeat, checked every 5 s.
+EXPIRY_MS = 35_000
 MISSED = ("offline-not-received", "removal-not-received", "registration-not-received")
 
 
@@ -24,7 +27,8 @@ class Period(NamedTuple):
         return self.begin < other.end and other.begin < self.end
 
 
-def check(tally: Tally, table: Json, report: Json) -> None:
+def check(tally: Tally, table: Json, report: Json, about: Callable[[str], Json]) -> None:
+    """`about` gives the report about an address, which has its chart."""
     last = epoch_ms(report["span"]["to"])
     if report.get("shutdown"):
         last = epoch_ms(report["shutdown"]) - BEFORE_SHUTDOWN_MS
@@ -54,8 +58,12 @@ def check(tally: Tally, table: Json, report: Json) -> None:
             if _is_same(row, listing) and period(listing).overlaps(lack)
         ]
         if row["delayMs"] >= LASTING_MS:
-            reaches_end = any(one.end >= lack.end - SLACK_MS for one in own)
-            judge(reaches_end, f"{name} took {row['delayMs']} ms, but its wrong listings are {own}")
+            is_agreed = (
+                any(one.end >= lack.end - SLACK_MS for one in own)
+                or _may_be_early_expiry(row, report)
+                or _is_unknown(row, lack.end - SLACK_MS, about)
+            )
+            judge(is_agreed, f"{name} took {row['delayMs']} ms, but its wrong listings are {own}")
         if row["atMostMs"] is not None:
             has_ended = all(one.end <= at + row["atMostMs"] + SLACK_MS for one in own)
             judge(has_ended, f"{name} took at most {row['atMostMs']} ms, but its wrong listings are {own}")
@@ -64,6 +72,25 @@ def check(tally: Tally, table: Json, report: Json) -> None:
         if listing["certain"] and listing["mechanism"] in MISSED and wrong.end - wrong.begin >= LASTING_MS:
             is_listed = any(_is_same(row, listing) and epoch_ms(row["at"]) < wrong.end for row in rows)
             judge(is_listed, f"{_place(listing)}: {listing['mechanism']} at {listing['from']} has no row")
+
+
+def _may_be_early_expiry(row: Json, report: Json) -> bool:
+    """One node can expire an instance before the others have to."""
+    if row["change"] != "removal" or row["delayMs"] > EXPIRY_MS or row["subject"]["client"]:
+        return False
+    return not any(one["subject"]["ip"] == row["subject"]["ip"] for one in report["operations"])
+
+
+def _is_unknown(row: Json, moment: int, about: Callable[[str], Json]) -> bool:
+    """A node's line can date an arrival although nothing shows its list before; a wrong listing needs that list."""
+    subject = row["subject"]
+    charts = about(subject["ip"])["timelines"] if subject["ip"] else []
+    states = [
+        [one["state"] for one in chart["nodes"][row["node"]] if not one["from"] or epoch_ms(one["from"]) <= moment]
+        for chart in charts
+        if all(chart["subject"][key] == subject[key] for key in ("namespace", "service", "ip"))
+    ]
+    return any(own[-1:] == ["unknown"] for own in states)
 
 
 def _place(row: Json) -> tuple[str, str | None, str]:

@@ -156,7 +156,7 @@ private struct DeliveryReader {
       {
         // A later change that is still on its way takes nothing from the proof.
         continue
-      } else if wait.doubt == nil || step.isBehind || isFirstSign(after: wait) {
+      } else if wait.doubt == nil || step.isBehind || isFirstSign(step, after: wait) {
         (wait.lack, wait.doubt) = ((step, to), nil)
         wait.downMs = (wait.downMs.before + wait.downMs.after, 0)
         let lines = step.evidence.filter {
@@ -175,8 +175,11 @@ private struct DeliveryReader {
   }
 
   /// True if only the time before the node's lines is unknown, in which a new instance did not exist.
-  private func isFirstSign(after wait: Wait) -> Bool {
-    change.kind == .registration && wait.lack == nil && wait.doubt?.reason == .beforeLogs
+  ///
+  /// A node that then logs the instance's removal had it.
+  private func isFirstSign(_ step: ListingStep, after wait: Wait) -> Bool {
+    guard change.kind == .registration, step.evidence.isEmpty else { return false }
+    return wait.lack == nil && wait.doubt?.reason == .beforeLogs
   }
 
   // MARK: ends
