@@ -279,13 +279,17 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.deliveries(scene, to: 60))) == ["not-evaluable no-push"])
   }
 
-  @Test("A later registration does not reveal the earlier state")
-  func successor() throws {
+  @Test(
+    "An instance that registers later was absent only if the log has the node's start",
+    arguments: [true, false])
+  func successor(hasStart: Bool) throws {
     var scene = Scenario()
+    scene.isTicking = hasStart
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     scene.publish("orders", Self.client, owner: 2, at: 40)
     scene.withdraw("orders", Self.client, owner: 2, at: 60)
-    #expect(Set(Self.words(try Self.deliveries(scene, to: 90))) == ["not-evaluable no-push"])
+    let ends = Set(try Self.deliveries(scene, to: 90).map(\.end))
+    #expect(ends == [hasStart ? .needless : .unknown])
   }
 
   @Test("A delay is not reported if the node's clock skew is unknown")

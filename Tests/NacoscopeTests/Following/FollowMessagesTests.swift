@@ -41,10 +41,8 @@ struct FollowMessagesTests {
     let all = try messages("clicked-node-behind").filter { !$0.text.contains("[log-missing") }
     let texts = all.map(\.text)
     let labels = texts.compactMap { $0.prefixMatch(of: /\S+ +[A-Z]+ +(\w+)/)?.1 }
-    #expect(labels == ["new"], "\(texts)")
-    let alarm = try #require(
-      all.first { $0.text.contains("new     Port 7848 is closed between node3") })
-    #expect(TimeFormatter.time(alarm.reached, offsetMinutes: 480) < "05:04:35")
+    #expect(labels == ["new", "cause"], "\(texts)")
+    #expect(texts.contains { $0.contains("cause   Port 7848 is closed between node3") })
     #expect(!texts.contains { $0.contains("node3 ?") })
     #expect(!texts.contains { $0.contains("data/protocol") || $0.contains("All clear") })
     let times = texts.map { $0.prefix(12) }

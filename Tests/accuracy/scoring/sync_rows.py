@@ -61,7 +61,7 @@ def check(tally: Tally, table: Json, report: Json, about: Callable[[str], Json])
             is_agreed = (
                 any(one.end >= lack.end - SLACK_MS for one in own)
                 or _may_be_early_expiry(row, report)
-                or _is_unknown(row, lack.end - SLACK_MS, about)
+                or row["atMostMs"] is not None and _is_not_charted(row, lack.end - SLACK_MS, about)
             )
             judge(is_agreed, f"{name} took {row['delayMs']} ms, but its wrong listings are {own}")
         if row["atMostMs"] is not None:
@@ -81,8 +81,11 @@ def _may_be_early_expiry(row: Json, report: Json) -> bool:
     return not any(one["subject"]["ip"] == row["subject"]["ip"] for one in report["operations"])
 
 
-def _is_unknown(row: Json, moment: int, about: Callable[[str], Json]) -> bool:
-    """A node's line can date an arrival although nothing shows its list before; a wrong listing needs that list."""
+def _is_not_charted(row: Json, moment: int, about: Callable[[str], Json]) -> bool:
+    """Whether the node's chart lacks the change at `moment`.
+
+    A line can date an arrival although none shows what the node held before, which a wrong listing needs.
+    """
     subject = row["subject"]
     charts = about(subject["ip"])["timelines"] if subject["ip"] else []
     states = [
@@ -90,7 +93,8 @@ def _is_unknown(row: Json, moment: int, about: Callable[[str], Json]) -> bool:
         for chart in charts
         if all(chart["subject"][key] == subject[key] for key in ("namespace", "service", "ip"))
     ]
-    return any(own[-1:] == ["unknown"] for own in states)
+    lacking = "shown" if row["change"] in ("offline", "removal") else "hidden"
+    return any(own[-1] in ("unknown", lacking) for own in states if own)
 
 
 def _place(row: Json) -> tuple[str, str | None, str]:

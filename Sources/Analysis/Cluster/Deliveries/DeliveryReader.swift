@@ -249,13 +249,18 @@ private struct DeliveryReader {
         (missing.isPresumed, missing.isOngoing) = (true, true)
         return missing
       }
-      let hasEnded = doubt.reason == .logsEnd && wait.lack?.until ?? .distantPast > due
-      return hasEnded ? lacking(.missing, nil, wait) : unresolved(wait)
+      // The list that settles a doubt may be just about to be pushed.
+      let isFresh = !isRevoked && doubt.from + Tolerance.listRebuild >= observed
+      guard isFresh || doubt.reason == .logsEnd, wait.lack?.until ?? .distantPast > due else {
+        return unresolved(wait)
+      }
+      var missing = lacking(.missing, nil, wait)
+      missing.isOngoing = doubt.reason != .logsEnd
+      return missing
     }
     guard let (step, until) = wait.lack else { return Delivery(node, .unknown, .noLog) }
-    let isProved =
-      until > due && step.reason != .paused || !isRevoked && step.isBehind && unseen == .noPush
-    guard isProved else {
+    let isShownByList = !isRevoked && step.isBehind && unseen == .noPush && !wait.evidence.isEmpty
+    guard until > due && step.reason != .paused || isShownByList else {
       let isOvertaken = isRevoked && wait.downMs.after == 0 && until <= due
       return lacking(isOvertaken ? .replaced : .unknown, isOvertaken ? .overtaken : unseen, wait)
     }
