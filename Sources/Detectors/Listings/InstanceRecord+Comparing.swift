@@ -215,6 +215,8 @@ extension InstanceRecord {
     }
     if life?.twinTimes.contains(where: { $0.contains(settled) }) == true { row.isCertain = false }
     if mechanism == .oldConnection {
+      // The other connections from a proxy are other providers.
+      if key.address.isNone, history.cluster.mayBeProxy(key.host) { row.isCertain = false }
       row.origin = holding?.replacedAt ?? delivered.compactMap(\.reconnectedAt).first ?? from
     }
     if mechanism == .oldStore { row.origin = settled }

@@ -31,7 +31,10 @@ extension InstanceRecord {
         if later[index].delayLow == nil, first[index].delayLow == nil { continue }
         (all[index], completed[operation.id]) = (later[index], [])
         all[index].isOwed = later[index].isOwed || first[index].isOwed
-        all[index].isDoubtful = first[index].isDoubtful
+        let isHeldTwice = later[index].reconnectedAt != nil
+        all[index].isDoubtful =
+          first[index].isDoubtful
+          || isHeldTwice && mayBeHidden(before: change, on: index, history.cluster)
         (all[index].back, all[index].backEnded) = (first[index].back, first[index].backEnded)
       }
       if let span = operation.span, completed[operation.id] != nil {
@@ -81,7 +84,9 @@ extension InstanceRecord {
   private func deliveries(of change: Change, _ history: ClusterHistory) -> [Delivery] {
     var all = change.deliveries(in: tracksWithPauses, until: history.moment, history.cluster)
     for (index, delivery) in all.enumerated() where delivery.lackedMs > Tolerance.usualSync {
-      if let arrival = delivery.to {
+      if delivery.to != nil, mayBeSkew(change, on: delivery.node, history) {
+        all[index] = Delivery(delivery.node, .unknown, .clockUnknown)
+      } else if let arrival = delivery.to {
         // A starved node rebuilds its lists long after its lines.
         guard delivery.basis == .clientLine,
           history.lives.knowledge.starvation(on: index, at: arrival) != nil
@@ -96,10 +101,27 @@ extension InstanceRecord {
     return all
   }
 
+  /// True if the clocks of a node and of the origin cannot be compared, and no fault explains a delay.
+  private func mayBeSkew(_ change: Change, on node: NodeID, _ history: ClusterHistory) -> Bool {
+    let isUnknown = [node, change.origin].contains { history.cluster.clock($0) == nil }
+    let due = change.made.upperBound + Tolerance.usualSync
+    return isUnknown && node != change.origin
+      && !history.problems.borrowed.contains { $0.lasts(at: due) }
+  }
+
   /// True if a node's own line showed the request in time, or it had nothing to change.
   private func isSettled(_ delivery: Delivery, after operation: Operation, on index: Int) -> Bool {
     let isPrompt = delivery.to != nil && delivery.lackedMs <= Tolerance.usualSync
     return (isPrompt || delivery.end == .needless) && !servesOldStore(on: index, after: operation)
+  }
+
+  /// True if a list has lately lost an instance that no line names, and a request for that may be in no log.
+  private func mayBeHidden(before change: Change, on index: Int, _ cluster: ClusterState) -> Bool {
+    let time = change.made.lowerBound
+    return !cluster.coverage.showsAllRequests(at: time)
+      && tracks[index].steps.contains {
+        $0.reason == .ambiguousList && (time - OperationStore.window...time).contains($0.from)
+      }
   }
 
   private func servesOldStore(on index: Int, after operation: Operation) -> Bool {

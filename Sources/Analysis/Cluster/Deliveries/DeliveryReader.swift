@@ -188,7 +188,8 @@ private struct DeliveryReader {
     let step = track.steps[index]
     let isPrompt = step.from <= change.made.upperBound + Tolerance.usualSync
     if change.kind == .removal, wasHidden(before: step, isPrompt: isPrompt, wait) {
-      return Delivery(node, .needless, .already)
+      let isKnown = isPrompt || step.wasHidden
+      return isKnown ? Delivery(node, .needless, .already) : Delivery(node, .unknown, .noPush)
     }
     guard shows(step), !isAfterNextChange(step.from) else {
       guard wait.doubt == nil, wait.downMs.after == 0 else { return unresolved(wait) }
@@ -215,17 +216,17 @@ private struct DeliveryReader {
     arrived.downMs = wait.downMs.before + wait.downMs.after
     arrived.delayLow? -= arrived.downMs
     arrived.delayHigh? -= arrived.downMs
-    // For a change without a request, the track has this doubt.
+    // Without a request, the whole tracks decide that: they know whether a fault explains the delay.
     let mayBeSkew =
       (change.isRequested || wait.doubt != nil) && dating.from > due
       && !cluster.clocks.isOrdered(node, change.origin)
     return mayBeSkew ? Delivery(node, .unknown, .clockUnknown) : arrived
   }
 
-  /// True if an offline had taken the instance out of the list before this removal could.
+  /// True if an offline had, or may have, taken the instance out of the list before this removal could.
   private func wasHidden(before step: ListingStep, isPrompt: Bool, _ wait: Wait) -> Bool {
     if isPrompt { return step.state == .offline || step.wasHidden }
-    return step.wasHidden && wait.lack == nil
+    return wait.lack == nil
       && all.contains { $0.step(at: change.made.lowerBound).state == .offline }
   }
 
