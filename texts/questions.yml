@@ -14,17 +14,9 @@ WordingQuestionHeading:
   at: {en: 'At', zh: '时间'}
   change: {en: 'Change', zh: '变更'}
   instance: {en: 'Instance', zh: '实例'}
-  from: {en: 'From', zh: '来源'}
   lateOn: {en: 'Late on', zh: '延迟节点'}
-  why: {en: 'Why', zh: '原因'}
   request: {en: 'Request', zh: '请求'}
-  by: {en: 'Asked by', zh: '请求方'}
-  beats: {en: 'Beats', zh: '心跳数'}
-  period: {en: 'First – last', zh: '首次 – 末次'}
-  sender: {en: 'Beats from', zh: '心跳来源'}
-  effect: {en: 'Effect', zh: '影响'}
-  openFor: {en: 'Open for', zh: '保持时长'}
-  connection: {en: 'Connection', zh: '连接'}
+  story: {en: 'What followed', zh: '后续'}
 
 Change.Kind:
   registration: {en: 'registration', zh: '注册'}
@@ -43,7 +35,8 @@ WordingQuestion:
   truncated:
     en: 'The logs have more changes than one run keeps. Select a shorter time with `--since` and `--until`.'
     zh: '日志中的变更超出了单次运行保留的数量。请用 `--since` 和 `--until` 缩小时间范围。'
-  moreRows: {en: '{count} more {count|row|rows}; `--all` lists them.', zh: '另有 {count} 行；`--all` 可全部列出。'}
+  moreRows: {en: 'and {count} more, which `--all` lists', zh: '另有 {count} 次，`--all` 可列出'}
+  allLists: {en: '`--all` lists them.', zh: '`--all` 可全部列出。'}
   inIncident: {en: '{what} (incident {number})', zh: '{what}（故障 {number}）'}
   incident: {en: 'see incident {number}', zh: '见故障 {number}'}
 
@@ -59,15 +52,30 @@ WordingFlag:
     en: 'Sync failed for {count} {count|change|changes}: {node} still lacked {count|it|one} after {time}; see `nacoscope sync`.'
     zh: '{count} 次变更同步失败，最久的经过 {time}仍未到达 {node}；见 `nacoscope sync`。'
   beats:
-    en: '{instance} sent {beats} {beats|heartbeat|heartbeats} after its {kind}: {effect}; see `nacoscope heartbeats`.'
-    zh: '{instance} {kind}后发送了 {beats} 次心跳：{effect}；见 `nacoscope heartbeats`。'
+    en: '{instance} sent {beats} {beats|heartbeat|heartbeats} after its {kind}; see `nacoscope heartbeats`.'
+    zh: '{instance} {kind}后发送了 {beats} 次心跳；见 `nacoscope heartbeats`。'
+  harmlessBeats:
+    en: '{instance} sent {beats} {beats|heartbeat|heartbeats} after its {kind}, without an effect; see `nacoscope heartbeats`.'
+    zh: '{instance} {kind}后发送了 {beats} 次心跳，没有影响；见 `nacoscope heartbeats`。'
+  beatsWhileListed:
+    en: '{instance} sent {beats} {beats|heartbeat|heartbeats} after its {kind}, and stayed listed on {nodes}; see `nacoscope heartbeats`.'
+    zh: '{instance} {kind}后发送了 {beats} 次心跳，且仍留在 {nodes} 的列表中；见 `nacoscope heartbeats`。'
+  stillBeats:
+    en: '{instance} still sends heartbeats after its {kind}; see `nacoscope heartbeats`.'
+    zh: '{instance} {kind}后仍在发送心跳；见 `nacoscope heartbeats`。'
+  revived:
+    en: 'The heartbeat at {at} undid the {kind} of {instance}, and more followed until {until}; see `nacoscope heartbeats`.'
+    zh: '{at} 的心跳撤销了 {instance} 的{kind}，心跳持续到 {until}；见 `nacoscope heartbeats`。'
+  cameBack:
+    en: '{instance} came back after its {kind}, and sent heartbeats until {until}; see `nacoscope heartbeats`.'
+    zh: '{instance} {kind}后重新出现，心跳持续到 {until}；见 `nacoscope heartbeats`。'
   manyBeats: {en: 'Heartbeats followed {count} offlines or removals. Worst: {worst}', zh: '{count} 次下线或注销后仍有心跳。最严重的：{worst}'}
   lateRows:
-    en: 'Sync was late in {count} {count|case|cases} (see `nacoscope sync`){count||, at worst}:'
-    zh: '同步延迟 {count} 次（见 `nacoscope sync`），最严重的在前：'
+    en: 'Sync was late for {count} {count|change|changes} (see `nacoscope sync`){count||, at worst}:'
+    zh: '{count} 次变更同步延迟（见 `nacoscope sync`），最严重的在前：'
   beatRows:
-    en: 'Heartbeats followed {count} {count|offline or removal|offlines or removals} (see `nacoscope heartbeats`){count||, at worst}:'
-    zh: '{count} 次下线或注销后仍有心跳（见 `nacoscope heartbeats`），最严重的在前：'
+    en: 'Heartbeats followed {count} {count|offline or removal|offlines or removals} in this time; see `nacoscope heartbeats`.'
+    zh: '此期间有 {count} 次下线或注销后仍有心跳；见 `nacoscope heartbeats`。'
   moreLate:
     en: '{count} more late {count|change|changes} since {time}; the longest delay was {longest}'
     zh: '{time} 以来另有 {count} 次变更延迟，最长 {longest}'
@@ -87,7 +95,7 @@ WordingDelay:
     zh: '日志不完整。已测量的 {changes}中，延迟均未超过 {limit}。'
   nothingMeasured: {en: 'No delay could be measured.', zh: '没有可测量的延迟。'}
   changes: {en: '{count} {count|change|changes}', zh: '{count} 次变更'}
-  usual: {en: 'The usual delay is {time}.', zh: '通常的延迟为 {time}。'}
+  usual: {en: 'They usually take {time}.', zh: '通常的延迟为 {time}。'}
   needs:
     en: 'A delay needs a registration, offline, online or removal in the selected time, and the `naming-*.log` files of the nodes that it reached.'
     zh: '测量延迟需要所选时间内有注册、下线、上线或注销，并且有各节点的 `naming-*.log`。'
@@ -98,9 +106,20 @@ WordingDelay:
     en: 'For {count} {count|request|requests}, the logs of some node do not show when it was applied.'
     zh: '有 {count} 个请求，部分节点的日志无法说明其生效时间。'
   bounds: {en: '≥ marks a lower bound: the logs do not show the exact time.', zh: '≥ 表示下限：日志没有给出确切时间。'}
-  never: {en: 'never', zh: '未到达'}
-  forwarded: {en: '{asked} via {node}', zh: '{asked} 经 {node}'}
-  lacked: {en: 'still missing after {time}', zh: '{time}后仍未到达'}
+  clockDecides:
+    en: 'For {count} {count|change|changes}, the clock of {nodes} decides whether {count|it was|they were} late: its offset is uncertain, or may have changed during these logs.'
+    zh: '有 {count} 次变更是否延迟取决于 {nodes} 的时钟：其偏差不确定，或可能在日志期间发生过变化。'
+  never: {en: '{nodes}, never arrived', zh: '{nodes}，始终未到达'}
+  stillMissing: {en: '{nodes}, still missing', zh: '{nodes}，仍未到达'}
+  incident: {en: 'Incident {number}', zh: '故障 {number}'}
+  noIncident: {en: 'Outside any incident', zh: '不属于任何故障'}
+  because: {en: '{cause}, so {effect}', zh: '{cause}，因此{effect}'}
+  cameLate: {en: '{what} reached {nodes} late', zh: '{what}延迟到达 {nodes}'}
+  didNotCome: {en: '{what} did not reach {nodes}', zh: '{what}未能到达 {nodes}'}
+  mechanismOn: {en: '{what} on {nodes}', zh: '在 {nodes} 上，{what}'}
+  moreIncidents:
+    en: '{count} more {count|incident has|incidents have} {changes} late {changes|change|changes}.'
+    zh: '另有 {count} 起故障，共 {changes} 次变更延迟。'
   lateLine:
     en: 'The {change} of {instance} at {at} reached {node} after {time}'
     zh: '{instance} 在 {at} 的{change}经过 {time}才到达 {node}'
@@ -110,14 +129,34 @@ WordingDelay:
   chart: {en: 'Longest delay over time: █ is {time}', zh: '各时段的最长延迟：█ 为 {time}'}
   chartNever: {en: '× never arrived', zh: '× 为未到达'}
 
+WordingChanges:
+  registrations: {en: 'registrations', zh: '注册'}
+  offlines: {en: 'offlines', zh: '下线'}
+  onlines: {en: 'onlines', zh: '上线'}
+  removals: {en: 'removals', zh: '注销'}
+  several: {en: 'changes', zh: '变更'}
+
+WordingDelayMechanism:
+  oldConnection: {en: 'copies of old connections kept removed instances listed', zh: '旧连接的副本使已注销的实例留在列表中'}
+  oldStore: {en: 'the old store of 1.x mode lacked the changes', zh: '1.x 模式的旧存储缺少这些变更'}
+  copyFailed: {en: 'copies failed with an exception', zh: '同步时抛出异常'}
+
+# The titles of the groups of `heartbeats`.
+HeartbeatsAfterOffline.Effect:
+  cameBack: {en: 'Came back:', zh: '重新出现：'}
+  neverLeft: {en: 'The request had no effect:', zh: '请求没有生效：'}
+  stayedListed: {en: 'Stayed listed on some node:', zh: '仍留在部分节点的列表中：'}
+  stillRunning: {en: 'Still running while offline:', zh: '已下线但仍在运行：'}
+  unknown: {en: 'The logs do not show the effect:', zh: '日志无法说明影响：'}
+  stayedOffline: {en: 'Without an effect, which is normal:', zh: '没有影响（正常）：'}
+
 WordingBeats:
   cameBack:
-    en: 'The instance came back after {count} {count|offline or removal|offlines or removals} that heartbeats followed.'
-    zh: '{count} 次下线或注销之后仍有心跳，且实例重新出现。'
+    en: 'The instance came back after {count} {count|offline or removal|offlines or removals}, while its client ran on.'
+    zh: '{count} 次下线或注销之后客户端仍在运行，且实例重新出现。'
   followed:
     en: 'Heartbeats followed {count} {count|offline or removal|offlines or removals}.'
     zh: '{count} 次下线或注销之后仍有心跳。'
-  followedToo: {en: 'Heartbeats also followed {count} {count|other|others}.', zh: '另有 {count} 次之后也有心跳。'}
   harmless: {en: 'They brought no instance back.', zh: '没有实例因此重新出现。'}
   absent: {en: 'No heartbeat was found after an offline or removal.', zh: '未发现下线或注销之后的心跳。'}
   noRequest: {en: 'The logs show no offline or removal.', zh: '日志中没有下线或注销。'}
@@ -126,17 +165,37 @@ WordingBeats:
   connections:
     en: 'A gRPC connection stayed open after {count} {count|request|requests}.'
     zh: '{count} 次请求之后 gRPC 连接仍保持。'
-  grpc:
-    en: 'A gRPC client sends no heartbeats. Its connection stays open, which is normal:'
-    zh: 'gRPC 客户端不发送心跳，其连接会继续保持，这是正常现象：'
   unidentified:
-    en: 'Heartbeats after {count} {count|request|requests} cannot be counted: the console does not log which instance was clicked, nor does the access log have the body of a request.'
-    zh: '无法统计 {count} 个请求之后的心跳：控制台不记录点击的是哪个实例，访问日志也不记录请求体。'
-  backAfter: {en: 'came back after {time}', zh: '{time}后重新出现'}
-  stillArriving: {en: 'they still arrive', zh: '心跳仍在继续'}
-  stayedOffline: {en: 'stayed offline (normal)', zh: '保持下线（正常）'}
-  stayedRemoved: {en: 'stayed removed', zh: '保持注销'}
-  neverLeft: {en: 'the request had no effect', zh: '请求没有生效'}
-  unknownEffect: {en: 'not in the logs', zh: '日志无法说明'}
-  stillOpen: {en: '{time} so far', zh: '{time}，仍未断开'}
-  sentBy: {en: '{address} ({via})', zh: '{address}（{via}）'}
+    en: 'The logs do not name the instance of {count} {count|request|requests}: the console does not log which one was clicked, nor does the access log have the body of a request.'
+    zh: '日志没有指明 {count} 个请求的实例：控制台不记录点击的是哪个实例，访问日志也不记录请求体。'
+  normalCount:
+    en: 'After {count} {count|request|requests} the client ran on without an effect, which is normal.'
+    zh: '有 {count} 次请求之后客户端继续运行，但没有影响，这是正常现象。'
+  unknownCount:
+    en: 'The logs do not show the effect of {count} {count|request|requests}.'
+    zh: '有 {count} 次请求的影响无法从日志得知。'
+  backByBeat: {en: 'The heartbeat at {at} brought it back.', zh: '{at} 的心跳使它重新出现。'}
+  back: {en: 'It was listed again after {time}.', zh: '{time}后重新出现在列表中。'}
+  neverLeft: {en: 'No node applied it.', zh: '没有节点执行该请求。'}
+  notAppliedOn: {en: 'It did not take effect on {nodes}.', zh: '在 {nodes} 上没有生效。'}
+  stayedListed: {en: 'It stayed listed on {nodes} for {time}.', zh: '在 {nodes} 的列表中残留了 {time}。'}
+  stillListed: {en: 'It is still listed on {nodes} after {time}.', zh: '{time}后仍在 {nodes} 的列表中。'}
+  stayedOffline: {en: 'It stayed offline.', zh: '保持下线。'}
+  stayedRemoved: {en: 'It stayed removed.', zh: '保持注销。'}
+  beatsUntil: {en: '{count} {count|heartbeat|heartbeats} until {last}', zh: '{count} 次心跳，持续到 {last}'}
+  beatsSoFar: {en: '{count} {count|heartbeat|heartbeats} so far, the last at {last}', zh: '已有 {count} 次心跳，最近一次在 {last}'}
+  sender: {en: 'from {address}', zh: '来自 {address}'}
+  refused: {en: '{count} of them refused', zh: '其中 {count} 次被拒绝'}
+  stillOpen: {en: 'Its gRPC connection is still open after {time}.', zh: '其 gRPC 连接已保持 {time}，仍未断开。'}
+  stayedOpen: {en: 'Its gRPC connection stayed open for {time}.', zh: '其 gRPC 连接保持了 {time}。'}
+  probablyRuns: {en: 'No disconnect was logged, so it probably still runs.', zh: '没有断开连接的记录，因此很可能仍在运行。'}
+  probablyRan:
+    en: 'No disconnect was logged in the {time} until the next request.'
+    zh: '到下一个请求为止的 {time}内没有断开连接的记录。'
+  silent: {en: 'The logs show no heartbeat and no open connection after it.', zh: '日志中没有此后的心跳或连接。'}
+  noCandidate: {en: 'The logs do not name the instance.', zh: '日志没有指明实例。'}
+  onlyService: {en: 'The logs name only the service.', zh: '日志只指明了服务。'}
+  keptBeating: {en: 'Candidates that kept beating: {names}.', zh: '继续发送心跳的候选实例：{names}。'}
+  stayedConnected: {en: 'Candidates that stayed connected: {names}.', zh: '保持连接的候选实例：{names}。'}
+  wentSilent: {en: 'Candidates without a sign of life: {names}.', zh: '没有存活迹象的候选实例：{names}。'}
+  sentBy: {en: 'Asked by {address} ({via}).', zh: '请求方：{address}（{via}）。'}

@@ -2,51 +2,71 @@ import Analysis
 package import Diagnosis
 package import Primitives
 
-/// The offlines and removals after which the client went on.
+/// The offlines and removals after which the client ran on, and what came of them.
 package struct HeartbeatsAfterOffline {
-  package enum Effect: Sendable, Equatable {
-    case cameBack(afterMs: Int64)
+  /// In the order of the rows.
+  package enum Effect: String, Sendable, CaseIterable {
+    case cameBack = "came-back"
     /// No node applied the request.
-    case neverLeft
-    /// The instance stays away so far, and its heartbeats have not stopped.
-    case stillArriving
+    case neverLeft = "never-left"
+    /// Some node applied it late or never.
+    case stayedListed = "stayed-listed"
+    /// The instance stays away so far, and its client still runs.
+    case stillRunning = "still-arriving"
     /// The logs do not show what any node made of the request.
     case unknown
     /// That is normal.
-    case stayedOffline
+    case stayedOffline = "stayed-offline"
 
-    /// The order of the rows.
-    fileprivate var rank: Int {
-      switch self {
-      case .cameBack: 0
-      case .neverLeft: 1
-      case .stillArriving: 2
-      case .unknown: 3
-      case .stayedOffline: 4
-      }
-    }
-  }
+    package var isHarmful: Bool { self == .cameBack || self == .neverLeft || self == .stayedListed }
+    /// True if the row is shown without being asked for.
+    package var isNotable: Bool { isHarmful || self == .stillRunning }
 
-  package struct Request: Sendable {
-    package let operation: Facts.Operation
-    package let heartbeats: Facts.Operation.Heartbeats
-    package let effect: Effect
+    fileprivate var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
   }
 
   package struct Connection: Sendable {
-    package let operation: Facts.Operation
-    package let client: InputText
+    /// Nil if no line names it.
+    package let client: InputText?
     /// How long it stayed open after the request, or has so far.
     package let openMs: Int64
     package let isOpen: Bool
   }
 
-  /// Those with an effect first, then in time order.
-  package let requests: [Request]
-  /// A gRPC client sends no heartbeats; the longest first.
-  ///
-  /// Empty unless the facts were built for this question.
-  package let connections: [Connection]
+  /// An instance that a click may have taken offline, if the logs name only its service.
+  package struct Candidate: Sendable {
+    package let subject: Facts.Subject
+    package let heartbeats: Facts.SignsOfLife.Heartbeats?
+    package let connection: Connection?
+  }
+
+  package struct Row: Sendable {
+    package let operation: Facts.Operation
+    /// Without an address if the logs name only the service.
+    package let subject: Facts.Subject
+    package let at: Int64
+    /// Of several candidates, the most heartbeats and the shortest connection.
+    package let heartbeats: Facts.SignsOfLife.Heartbeats?
+    /// A gRPC client sends no heartbeats. Nil unless the facts were built for this question.
+    package let connection: Connection?
+    package let candidates: [Candidate]
+    package fileprivate(set) var effect = Effect.stayedOffline
+    package fileprivate(set) var backAfterMs: Int64?
+    /// The nodes that listed the instance for too long, the longest time, and whether one still does.
+    package fileprivate(set) var listed: (nodes: [InputText], milliseconds: Int64, isOver: Bool) = (
+      [], 0, true
+    )
+
+    /// `write` for a click after which no list shows that it was an offline.
+    package var kind: Facts.Operation.Kind {
+      let isShown = operation.isOverdue || operation.deliveries.contains { $0.end == .arrived }
+      return operation.kind == .write && isShown ? .offline : operation.kind
+    }
+    package var ranOn: Bool { heartbeats != nil || connection != nil }
+  }
+
+  /// Every offline, and the removals after which the client ran on; by their effect, then in time order.
+  package let rows: [Row]
   package let verdict: Diagnosis.Verdict
   private let hasAccessLog: Bool
   /// The offlines and removals, with or without heartbeats.
@@ -54,29 +74,42 @@ package struct HeartbeatsAfterOffline {
   /// The requests that may be an offline or removal, and whose instance the logs do not name.
   package let unidentifiedCount: Int
 
-  package var effectCount: Int { requests.count { $0.heartbeats.backAfterMs != nil } }
+  /// The rows with heartbeats.
+  package var requests: [Row] { rows.filter { $0.heartbeats != nil } }
 
-  package func requests(in incident: Incident) -> [Request] {
+  /// Those of them that are known to be an offline or removal.
+  package var certainRequests: [Row] { requests.filter { $0.kind != .write } }
+
+  /// The rows with a connection, the longest first.
+  package var connections: [Row] {
+    rows.filter { $0.connection != nil }.sorted(on: { $0.connection?.openMs ?? 0 }, by: >)
+  }
+
+  package var returnCount: Int { rows.count { $0.effect == .cameBack && $0.ranOn } }
+
+  /// Those of `requests` that belong to an incident, and the others of its time; none if it has no own.
+  package func requests(in incident: Incident) -> [Row] {
     let ids = Set(incident.operations.borrowed.map { $0.id })
-    return requests.filter { ids.contains($0.operation.id) }
+    guard rows.contains(where: { $0.heartbeats != nil && ids.contains($0.operation.id) }) else {
+      return []
+    }
+    return certainRequests.filter {
+      ids.contains($0.operation.id) || incident.interval.overlaps(.init(from: $0.at, to: $0.at))
+    }
   }
 
   package var outcome: QuestionOutcome {
     guard hasAccessLog else { return .unknown }
-    guard effectCount == 0 else { return .found }
+    guard returnCount == 0 else { return .found }
     return verdict.isFullyRead ? .clear : .incomplete
   }
 
   package init(_ diagnosis: Diagnosis) {
     let facts = diagnosis.facts
-    requests = facts.operations.borrowed.filter { $0.heartbeats != nil }.compactMap(Request.init)
-      .sorted(on: { ($0.effect.rank, $0.heartbeats.first) }, by: <)
-    lazy var times = RequestTimes(facts)
-    let logsEnd = facts.lastMoment
-    connections = facts.operations.borrowed.filter { $0.connection != nil }.compactMap {
-      Connection($0, times, logsEnd: logsEnd)
-    }
-    .sorted(on: \.openMs, by: >)
+    let offlines = facts.operations.borrowed.filter { $0.signsOfLife != nil || $0.mayBeOffline }
+    let context = offlines.isEmpty ? nil : Row.Context(facts)
+    rows = offlines.compactMap { operation in context.flatMap { Row(operation, $0) } }
+      .sorted(on: { ($0.effect.rank, $0.at) }, by: <)
     verdict = diagnosis.verdict(on: .changes)
     hasAccessLog = facts.nodes.flatMap(\.logs).contains {
       $0.log == LogKind.access.name && $0.bytes > 0
@@ -88,51 +121,128 @@ package struct HeartbeatsAfterOffline {
     }
   }
 
-  /// The address from which the heartbeats of each request came, by the id of its operation.
-  /// - Complexity: reads one line for each request
+  /// The address from which the heartbeats of each row came, by the id of its operation.
+  /// - Complexity: reads one line for each row
   package func senders(in facts: Facts) -> [String: InputText] {
-    let lines = Dictionary(
-      firstOf: facts.evidence.read(requests.compactMap(\.heartbeats.evidence.last)).map {
-        ($0.id, $0)
-      })
+    let lastLines = rows.compactMap { row in
+      row.heartbeats?.evidence.last.map { (operation: row.operation.id, line: $0) }
+    }
+    let lines = Dictionary(firstOf: facts.evidence.read(lastLines.map(\.line)).map { ($0.id, $0) })
     return Dictionary(
-      firstOf: requests.compactMap { request in
-        request.heartbeats.evidence.last.flatMap { lines[$0]?.remoteAddress }.map {
-          (request.operation.id, $0)
-        }
+      firstOf: lastLines.compactMap { last in
+        lines[last.line]?.remoteAddress.map { (last.operation, $0) }
       })
   }
 }
 
-extension HeartbeatsAfterOffline.Request {
-  fileprivate init?(_ operation: Facts.Operation) {
-    guard let heartbeats = operation.heartbeats else { return nil }
-    let effect: HeartbeatsAfterOffline.Effect =
-      if let delay = heartbeats.backAfterMs {
-        .cameBack(afterMs: delay)
-      } else if operation.deliveries.allSatisfy({ $0.state == .notEvaluable }) {
-        .unknown
-      } else if operation.deliveries.allSatisfy({ [.notApplied, .notEvaluable].contains($0.state) })
-      {
-        .neverLeft
-      } else {
-        heartbeats.goOn ? .stillArriving : .stayedOffline
+extension HeartbeatsAfterOffline.Row {
+  /// What all rows need of the facts.
+  fileprivate struct Context {
+    let requests: RequestTimes
+    let logsEnd: Int64?
+    let lateMs: Int64
+    let problems: [Facts.NodeProblem]
+    /// The certain rows of instances that stayed listed, by the id of their request.
+    let staleRows: [String: [Facts.WrongListing]]
+
+    init(_ facts: Facts) {
+      (requests, logsEnd, lateMs) = (RequestTimes(facts), facts.lastMoment, facts.lateMs)
+      problems = facts.nodeProblems
+      var rows: [String: [Facts.WrongListing]] = [:]
+      facts.wrongListings.borrowed.visit { row in
+        guard row.kind == .stale, row.isCertain, let id = row.operations.first else { return }
+        rows[id, default: []].append(row)
       }
-    self.init(operation: operation, heartbeats: heartbeats, effect: effect)
+      staleRows = rows
+    }
+
+    /// True if a node's logs do not show a request, and a fault may have kept it from there.
+    func mayLack(_ delivery: Facts.Delivery, since at: Int64) -> Bool {
+      guard delivery.end == .unknown else { return delivery.isOverdue }
+      let due = Facts.Interval(from: at, to: at + lateMs)
+      return problems.borrowed.contains {
+        $0.kind != .down && $0.nodes.contains(delivery.node) && $0.interval.overlaps(due)
+      }
+    }
+
+    /// Nil for a connection that ended with the request, as when a stop script takes its own instance offline.
+    func connection(of subject: Facts.Subject, _ signs: Facts.SignsOfLife?, after began: Int64)
+      -> HeartbeatsAfterOffline.Connection?
+    {
+      guard let connection = signs?.connection else { return nil }
+      // The copy of an old connection may outlive the client's deregistration.
+      let until = [connection.until, requests.next(about: subject, after: began)]
+        .compactMap(\.self).min()
+      guard let end = until ?? logsEnd, end - began > Tolerance.sameRequest else { return nil }
+      return .init(client: connection.client, openMs: end - began, isOpen: until == nil)
+    }
+  }
+
+  fileprivate init?(_ operation: Facts.Operation, _ context: Context) {
+    guard let began = operation.began else { return nil }
+    let candidates = operation.candidates.filter { $0.kind == .offline }.map {
+      HeartbeatsAfterOffline.Candidate(
+        subject: $0.subject, heartbeats: $0.signsOfLife?.heartbeats,
+        connection: context.connection(of: $0.subject, $0.signsOfLife, after: began))
+    }
+    let own = operation.signsOfLife
+    let shortest = candidates.compactMap(\.connection).min { $0.openMs < $1.openMs }
+    self.init(
+      operation: operation,
+      subject: candidates.first?.subject.listedService ?? operation.subject, at: began,
+      heartbeats: own?.heartbeats
+        ?? candidates.compactMap(\.heartbeats).max { $0.count < $1.count },
+      connection: context.connection(of: operation.subject, own, after: began)
+        ?? shortest.map { .init(client: nil, openMs: $0.openMs, isOpen: $0.isOpen) },
+      candidates: candidates)
+    guard ranOn || operation.mayBeOffline else { return nil }
+    judge(context)
+  }
+
+  /// Sets the effect. A return after the ten minutes for which a request is tracked shows only as a wrong listing.
+  private mutating func judge(_ context: Context) {
+    let deliveries = operation.deliveries
+    let hasLostState = operation.signsOfLife?.mayHaveReturned == true
+    let ranUntil = hasLostState ? .max : heartbeats?.last ?? at + (connection?.openMs ?? 0)
+    let stale = context.staleRows[operation.id, default: []].filter {
+      (at...max(ranUntil, at + context.lateMs)).contains($0.from)
+    }
+    let behind = deliveries.filter { $0.isCertain && $0.milliseconds > context.lateMs }
+    let lateReturn = stale.first { $0.mechanism == .cameBack }?.from
+    backAfterMs = (operation.signsOfLife?.returnedAt ?? lateReturn).map { max(0, $0 - at) }
+    let isUnapplied = deliveries.allSatisfy { [.notApplied, .notEvaluable].contains($0.state) }
+    let refusing = deliveries.filter { isUnapplied && $0.state == .notApplied }
+    listed = (
+      Set((behind + refusing).map(\.node) + stale.map(\.node)).sorted(),
+      max(behind.longestMs, stale.byNode.map(\.milliseconds).max() ?? 0),
+      !behind.contains(where: \.isOngoing) && stale.allSatisfy(\.isOver)
+    )
+
+    let isRunning = heartbeats?.goOn ?? connection?.isOpen ?? false
+    effect =
+      if kind == .write {
+        .unknown
+      } else if backAfterMs != nil {
+        .cameBack
+      } else if !deliveries.isEmpty, refusing.count == deliveries.count {
+        .neverLeft
+      } else if !listed.nodes.isEmpty {
+        .stayedListed
+      } else if isRunning, kind == .offline || heartbeats != nil {
+        .stillRunning
+      } else if isUnapplied || hasLostState
+        || deliveries.contains(where: { context.mayLack($0, since: at) })
+      {
+        .unknown
+      } else {
+        .stayedOffline
+      }
   }
 }
 
-extension HeartbeatsAfterOffline.Connection {
-  /// Nil for a connection that ended with the request, as when a stop script takes its own instance offline.
-  fileprivate init?(_ operation: Facts.Operation, _ requests: RequestTimes, logsEnd: Int64?) {
-    guard let connection = operation.connection, let began = operation.began else { return nil }
-    // The copy of an old connection may outlive the client's deregistration.
-    let until = [connection.until, requests.next(about: operation.subject, after: began)]
-      .compactMap(\.self).min()
-    guard let end = until ?? logsEnd, end - began > Tolerance.sameRequest else { return nil }
-    self.init(
-      operation: operation, client: connection.client, openMs: end - began, isOpen: until == nil)
-  }
+extension Facts.Operation {
+  /// True for an accepted offline, also if it is only the best guess at a click.
+  fileprivate var mayBeOffline: Bool { !isRejected && (isOffline || guess.kind == .offline) }
 }
 
 extension Facts.Evidence {

@@ -9,13 +9,16 @@ struct RequestTimes {
   init(_ facts: Facts) {
     var requests: [Facts.Subject: [(port: Int?, at: Int64)]] = [:]
     facts.operations.borrowed.visit { operation in
-      guard operation.isAsked, operation.subject.ip != nil, let at = operation.began else { return }
-      requests[Self.key(operation.subject), default: []].append((operation.subject.port, at))
+      guard !operation.isRejected, let at = operation.began else { return }
+      let guesses = operation.candidates.filter { $0.kind == .online }.map(\.subject)
+      for subject in operation.isAsked ? [operation.subject] : guesses where subject.ip != nil {
+        requests[Self.key(subject), default: []].append((subject.port, at))
+      }
     }
     self.requests = requests.mapValues { $0.sorted { $0.at < $1.at } }
   }
 
-  /// The time of the first offline, online or removal of the instance after `moment`.
+  /// The time of the first offline, online or removal of the instance after `moment`, or of a click that may be its online.
   func next(about subject: Facts.Subject, after moment: Int64) -> Int64? {
     guard let own = requests[Self.key(subject)] else { return nil }
     return own[own.partitioningIndex { $0.at > moment }...].first { port, _ in

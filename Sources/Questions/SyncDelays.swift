@@ -10,17 +10,18 @@ package final class SyncDelays {
   package struct Delay: Sendable {
     package let change: Change.Kind
     package let subject: Facts.Subject
-    /// When the change was made, and on which node if a line shows that.
+    /// Its position among all changes, which its delays on other nodes share.
+    package let changeIndex: Int
     package let at: Int64
-    package let origin: InputText?
-    /// The node that received the request, if it forwarded that to `origin`.
-    package let forwarder: InputText?
+    fileprivate let madeOn: InputText?
     /// The id of its request or finding, by which `IncidentNumbers` knows its incident.
     package let source: String?
     package let delivery: Facts.Delivery
     /// False for a change that is still missing, or was replaced before it arrived.
     package var hasArrived: Bool { delivery.end == .arrived || delivery.end == .unknown }
     package var node: InputText { delivery.node }
+    /// The node that made the change; nil if no line shows that, or if that node's own list is the late one.
+    package var origin: InputText? { madeOn == node ? nil : madeOn }
     /// The least that the delay can have been; for a change that never arrived, the time for which the node lacked it.
     package var milliseconds: Int64 { delivery.milliseconds }
     package var bounds: Bounds { Bounds(least: milliseconds, most: delivery.mostMs) }
@@ -98,7 +99,7 @@ package final class SyncDelays {
   private let diagnosis: Diagnosis
   private let receiver: InputText?
   private var unknownCounts: [InputText: Int] = [:]
-  private var facts: Facts { diagnosis.facts }
+  var facts: Facts { diagnosis.facts }
 
   package private(set) lazy var verdict = diagnosis.verdict(on: .changes)
 
@@ -128,7 +129,7 @@ package final class SyncDelays {
     let measured = nodes.map(\.node)
     return facts.servers.filter { node in
       isSelected(node) && !measured.contains(node)
-        && (arrived.contains { $0.origin != node } || never.contains { $0.origin != node })
+        && (arrived.contains { $0.madeOn != node } || never.contains { $0.madeOn != node })
     }
   }
 
@@ -160,14 +161,11 @@ package final class SyncDelays {
     return verdict.isFullyRead && unmeasuredNodes.isEmpty ? .clear : .incomplete
   }
 
-  /// Without a threshold, a change is late after the normal delay of the version and our tolerance.
-  ///
   /// `receiver` selects the delays on one node. `Diagnosis.about` cannot, because it keeps only the node's own requests.
   package init(_ diagnosis: Diagnosis, overMs: Int64? = nil, on receiver: InputText? = nil) {
     (self.diagnosis, self.receiver) = (diagnosis, receiver)
     thresholdMs =
-      overMs ?? diagnosis.facts.lateLimitMs
-      ?? Tolerance(isV1: diagnosis.facts.scope.writers.contains(where: \.isV1)).late
+      overMs ?? diagnosis.facts.lateMs
     eachChange { deliveries, delay in
       let before = (never: never.count, late: late.count, unknown: unmeasuredCount)
       var isMeasured = false
@@ -190,9 +188,9 @@ package final class SyncDelays {
     late = late.sorted(on: { (-$0.milliseconds, $0.at, $0.node) }, by: <)
   }
 
-  private func isSelected(_ node: InputText) -> Bool { receiver == nil || node == receiver }
+  func isSelected(_ node: InputText) -> Bool { receiver == nil || node == receiver }
 
-  private func isMeasured(_ one: Facts.Delivery) -> Bool {
+  func isMeasured(_ one: Facts.Delivery) -> Bool {
     one.leastMs != nil && one.isCertain && isSelected(one.node)
   }
 
@@ -206,26 +204,32 @@ package final class SyncDelays {
   }
 
   /// Calls `body` with the deliveries of each change, and a function that makes the row for one.
-  private func eachChange(_ body: ([Facts.Delivery], (Facts.Delivery) -> Delay) -> Void) {
+  func eachChange(_ body: ([Facts.Delivery], (Facts.Delivery) -> Delay) -> Void) {
+    var index = 0
     facts.operations.borrowed.visit { operation in
       guard operation.isAsked || operation.isOverdue, let kind = Change.Kind(operation.kind),
         let at = operation.began
       else { return }
+      index += 1
       body(operation.deliveries) { delivery in
-        let (asked, origin) = (
-          operation.requestedAt?.node, (operation.executedAt ?? operation.requestedAt)?.node
-        )
-        return Delay(
-          change: kind, subject: operation.subject, at: at, origin: origin,
-          forwarder: asked == origin ? nil : asked, source: operation.id, delivery: delivery)
+        Delay(
+          change: kind, subject: operation.subject, changeIndex: index, at: at,
+          madeOn: (operation.executedAt ?? operation.requestedAt)?.node, source: operation.id,
+          delivery: delivery)
       }
     }
     facts.providerChanges.borrowed.visit { change in
+      index += 1
       body(change.deliveries) { delivery in
         Delay(
-          change: change.kind, subject: change.subject, at: change.at, origin: change.origin,
-          forwarder: nil, source: delivery.finding, delivery: delivery)
+          change: change.kind, subject: change.subject, changeIndex: index, at: change.at,
+          madeOn: change.origin, source: delivery.finding, delivery: delivery)
       }
     }
   }
+}
+
+extension Facts {
+  /// The longest delay that is not late, in ms: the given limit, or the version's normal delay and our tolerance.
+  var lateMs: Int64 { lateLimitMs ?? Tolerance(isV1: scope.writers.contains(where: \.isV1)).late }
 }

@@ -1,88 +1,152 @@
 package import Analysis
 package import Primitives
 
-/// The heartbeats that a client sent after its instance was taken offline or removed.
+/// The heartbeats that a process sent after its instance was taken offline or removed.
 ///
-/// They count until the instance is put online or registers again, and a forwarded copy is no further heartbeat.
+///     15:23:01  DELETE
+///     15:23:05  PUT /beat, "unknown instance"   counts
+///     15:23:05  POST                            the same process registers again
+///     15:23:10  PUT /beat                       counts
+///     15:24:30  PUT /beat                       the first of a new process, which the next line shows
+///     15:24:30  POST                            ends the count
+///
+/// They count until the next request about the instance, or the next process. Access logs have whole seconds, so those
+/// in the second of either request do not. A forwarded copy is no further heartbeat.
 package struct HeartbeatTally: Sendable {
-  package private(set) var count: Int
+  typealias Beat = HeartbeatCollector.ObservedHeartbeat
+  typealias Post = RecentRegistrations.HTTPRegistration
+
+  package let instance: InstanceID
+  package private(set) var count = 0
+  /// Those that were answered with an error.
+  package private(set) var refusedCount = 0
   package let first: Citation
   package private(set) var last: Citation
-  /// How long after the request the instance was registered or listed again, in ms.
-  package let backAfterMs: Int64?
-  /// False once another request or a registration has ended the count.
-  package private(set) var isOpen: Bool
+  /// The heartbeat that brought the instance back.
+  package fileprivate(set) var revival: Citation?
+  /// False once another request or another process has ended the count.
+  package private(set) var isOpen = true
   private let countsCopies: Bool
+  /// True if the client removed its instance itself, so that a registration is that of a new process.
+  private let isOwnRemoval: Bool
   /// The time up to which heartbeats have been counted.
   private var until: Instant
 
-  /// Nil if the request failed, or no heartbeat followed it.
-  init?(_ facts: OperationFacts) {
-    guard facts.operation.kind.hides, facts.operation.status < 400 else { return nil }
-    // A node that never got the change lists the instance for that reason, whatever the client does.
-    let returns = facts.returned.filter { $0.state != .notApplied }.compactMap(\.back?.changedAt)
-    let back = returns.min() ?? facts.compensation?.post.ended
-    var ends = [facts.providerReturn, facts.posts.first { $0.ended > facts.span.to }?.ended]
-    // A heartbeat that carries the instance registers it again without a request of its own.
-    if facts.operation.kind.isRemoval { ends.append(back) }
-    let registration = ends.compactMap(\.self).min()
-    var beats = facts.beatsAfter
-    if let registration { beats.removeAll { $0.from > registration } }
-    // The beat that undid a removal may lie in the second of the request.
-    if beats.isEmpty, let undoing = facts.compensation?.beat { beats = [undoing] }
+  /// Nil if no heartbeat followed the request.
+  ///
+  /// `heard` begins just before the request. `undoing` is a heartbeat that undid it, which may lie in its second.
+  init?(
+    of instance: InstanceID, after operation: Operation, heard: [Beat], posts: [Post],
+    nextRequest: Instant?, undoing: OperationFacts.Compensation? = nil
+  ) {
+    guard let span = operation.span else { return nil }
+    let isOwnRemoval = operation.kind == .deregister
+    // A heartbeat may have been on its way when the client deregistered.
+    let start = isOwnRemoval ? span.to : max(span.evidence.at, operation.opener.at)
+    let restart = posts.first {
+      $0.ended > undoing?.post.ended ?? .distantPast
+        && !$0.isPrompted(by: heard, byRhythm: !isOwnRemoval)
+    }
+    var beats = heard.filter { $0.from > start && $0.precedes(nextRequest, restart) }
+    if let beat = undoing?.beat, beat.from <= start || beats.isEmpty { beats.insert(beat, at: 0) }
     // Without the log of the node that the client talks to, only the copies show its heartbeats.
     countsCopies = beats.allSatisfy(\.isCopy)
-    if !countsCopies { beats.removeAll(where: \.isCopy) }
-    guard let first = beats.first, let last = beats.last else { return nil }
-    self.first = first.citation
-    self.last = last.citation
-    count = beats.count
-    backAfterMs = back.map { max(0, $0 - facts.span.to) }
-    isOpen = registration == nil && facts.operation.closedAt == nil
-    until = self.last.at + 1
+    guard let earliest = beats.first else { return nil }
+    (self.instance, self.isOwnRemoval) = (instance, isOwnRemoval)
+    (first, last, until) = (earliest.citation, earliest.citation, earliest.citation.at)
+    revival = undoing?.beat.citation
+    add(beats, isEnded: nextRequest != nil || restart != nil)
   }
 
   /// True if more heartbeats are to be expected, because the client has not missed enough for its instance to expire.
   package func goesOn(at now: Instant) -> Bool { isOpen && now - last.at <= NacosTiming.beatExpiry }
 
-  /// Counts on up to `limit`, or to the next request about the instance if that is earlier.
-  mutating func extend(
-    to limit: Instant, of instance: InstanceID, nextRequest: Instant?, _ clusterState: ClusterState
-  ) {
-    let post = clusterState.posts.of(instance, from: until, to: limit).first { $0.status == 200 }
-    let end = [nextRequest, post?.ended].compactMap(\.self).reduce(limit, min)
-    var collector = HeartbeatCollector(from: until)
-    collector.collect(instance, to: end, clusterState)
-    let beats = collector.beats.filter { $0.isCopy == countsCopies }
-    count += beats.count
-    if let newest = beats.last { last = newest.citation }
-    until = max(until, end)
-    isOpen = end == limit
+  /// Counts on up to `limit`.
+  mutating func extend(to limit: Instant, nextRequest: Instant?, _ clusterState: ClusterState) {
+    guard isOpen else { return }
+    var collector = HeartbeatCollector(from: until - HeartbeatCollector.before)
+    collector.collect(instance, to: limit, clusterState)
+    let restart = clusterState.posts.of(instance, from: until, to: limit + Tolerance.sameRequest)
+      .first { $0.status == 200 && !$0.isPrompted(by: collector.beats, byRhythm: !isOwnRemoval) }
+    let beats = collector.beats.filter {
+      $0.citation.at >= until && $0.precedes(nextRequest, restart)
+    }
+    add(beats, isEnded: restart != nil || nextRequest ?? .distantFuture < limit)
+  }
+
+  private mutating func add(_ beats: [Beat], isEnded: Bool) {
+    for beat in beats where beat.isCopy == countsCopies {
+      count += 1
+      if !beat.wasAccepted { refusedCount += 1 }
+      (last, until) = (beat.citation, beat.citation.at + 1)
+    }
+    isOpen = !isEnded
   }
 
   /// The lines of the first and the last heartbeat.
   package var evidence: [Citation] { first.ref == last.ref ? [first] : [first, last] }
 }
 
-extension HeartbeatCollector.ObservedHeartbeat {
+extension HeartbeatTally {
+  /// The tally of a request whose instance is known; `undoing` is the cause of its return.
+  init?(_ facts: OperationFacts, undoing: CandidateCause?) {
+    let operation = facts.operation
+    guard operation.kind.hides, operation.status < 400 else { return nil }
+    let posts = facts.posts.filter { operation.kind.isRemoval || $0.ended > facts.span.evidence.at }
+    self.init(
+      of: operation.instance, after: operation, heard: facts.heard, posts: posts,
+      nextRequest: operation.closedAt, undoing: facts.compensation)
+    // A heartbeat that carries the instance registers it again without a request of its own.
+    guard revival == nil, undoing?.name == .heartbeatAfterOffline, let back = facts.firstReturn
+    else { return }
+    revival = facts.beatsAfter.last { $0.from <= back }?.citation
+  }
+}
+
+extension HeartbeatTally.Post {
+  /// The longest time from a refused heartbeat to the registration that it causes, in ms.
+  static let promptMs = OwnDuration.seconds(3)
+
+  /// True if a running process registers again because its heartbeat was answered "unknown instance".
+  ///
+  /// On 2.x the size of the answer does not show that, but a heartbeat in the usual rhythm is not that of a new process.
+  fileprivate func isPrompted(by beats: [HeartbeatTally.Beat], byRhythm: Bool) -> Bool {
+    beats.contains { beat in
+      guard beat.wasAccepted, beat.from <= ended + NacosTiming.accessLogResolution else {
+        return false
+      }
+      guard !beat.unknown else { return began <= beat.to + Self.promptMs }
+      return byRhythm && began <= beat.to && beats.contains(where: beat.isNext)
+    }
+  }
+}
+
+extension HeartbeatTally.Beat {
   fileprivate var isCopy: Bool { beat.flags.contains(.forwarded) }
   fileprivate var citation: Citation {
     Citation(beat, of: node, at: to - NacosTiming.accessLogResolution)
   }
+
+  /// Clients before 1.2 send their first heartbeat along with their registration, and it may be logged first.
+  fileprivate func precedes(_ request: Instant?, _ restart: HeartbeatTally.Post?) -> Bool {
+    citation.at < (request ?? .distantFuture) - Tolerance.oneChange
+      && to < (restart?.began ?? .distantFuture) - Tolerance.oneChange
+  }
 }
 
 extension OperationResult {
-  /// The result with another tally, also in the finding that reports the heartbeats as normal.
-  func updated(_ tally: HeartbeatTally) -> OperationResult {
+  /// The result with other tallies, also in the finding that reports the heartbeats as normal.
+  func updated(_ tallies: [HeartbeatTally]) -> OperationResult {
     var findings = findings
     for index in findings.indices
     where findings[index].rule == .heartbeatAfterOffline && findings[index].variant == .normal {
+      guard let tally = tallies.first else { continue }
       findings[index].measured[.beats] = Int64(tally.count)
       findings[index].ended = tally.last.at + NacosTiming.accessLogResolution
       findings[index].evidence = [Citation(operation.opener)] + tally.evidence
     }
     return OperationResult(
       operation: operation, deliveries: deliveries, differential: differential, findings: findings,
-      fate: fate, heartbeats: tally)
+      fate: fate, heartbeats: tallies)
   }
 }

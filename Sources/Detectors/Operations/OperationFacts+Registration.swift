@@ -3,10 +3,8 @@ import Primitives
 
 // Tells a provider that registers again by itself, which ends a removal, from one that a heartbeat brings back.
 extension OperationFacts {
-  /// The longest time from a refused heartbeat to the registration that it causes, in ms.
-  private static let registrationMs = OwnDuration.seconds(3)
   /// The longest time from a removal to the registration that the next heartbeat causes, in ms.
-  private static let promptMs = NacosTiming.beatInterval + registrationMs
+  private static let promptMs = NacosTiming.beatInterval + HeartbeatTally.Post.promptMs
 
   /// The `posts` that came after the removal.
   ///
@@ -30,7 +28,8 @@ extension OperationFacts {
       !operation.kind.isRemoval || $0.ended <= first.ended + NacosTiming.accessLogResolution
     }
     for beat in beats where wasRefused(beat, among: seen) {
-      let period = (beat.from - NacosTiming.accessLogResolution)...(beat.to + Self.registrationMs)
+      let period =
+        (beat.from - NacosTiming.accessLogResolution)...(beat.to + HeartbeatTally.Post.promptMs)
       if let post = candidates.first(where: { period.contains($0.ended) }) { return (beat, post) }
     }
     return nil
@@ -48,10 +47,7 @@ extension OperationFacts {
     guard operation.kind == .delete, operation.requested != nil, !isV1, operation.api == 1 else {
       return false
     }
-    return seen.contains {
-      let gap = beat.beat.written - $0.beat.written
-      return abs(gap - NacosTiming.beatInterval) <= HeartbeatCollector.jitterMs && $0.from < span.to
-    }
+    return seen.contains { beat.isNext(after: $0) && $0.from < span.to }
   }
 
   /// When the provider registered again after a removal, without a heartbeat that made it do so.

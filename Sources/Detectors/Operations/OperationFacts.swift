@@ -1,4 +1,4 @@
-package import Analysis
+import Analysis
 import Primitives
 
 /// The log evidence about one operation, gathered once for the cause analysis and the findings.
@@ -17,7 +17,9 @@ final class OperationFacts {
   private(set) var deliveries: [Delivery]
   /// The end of the operation's window.
   var end: Instant
-  /// Beats of the instance that began after the operation ended, oldest first.
+  /// All heartbeats of the instance from just before the operation on, oldest first.
+  private(set) var heard: [HeartbeatCollector.ObservedHeartbeat] = []
+  /// The accepted ones that may have begun after the operation did.
   var beats: [HeartbeatCollector.ObservedHeartbeat] = []
   /// Registrations by POST after the operation began, oldest first, one per request.
   var posts: [RecentRegistrations.HTTPRegistration] = []
@@ -101,7 +103,7 @@ final class OperationFacts {
   /// Longest normal delay until a change is visible on all nodes, in ms (docs/contributing/nacos.md, Delays).
   var limit: Int64 { Tolerance(isV1: isV1).late }
 
-  private(set) lazy var tally = HeartbeatTally(self)
+  var tally: HeartbeatTally?
 
   /// Gathers the evidence for an operation, given its deliveries and the replays that they were read from.
   init?(
@@ -233,7 +235,8 @@ final class OperationFacts {
     let start = span.from
     var watch = watch ?? HeartbeatCollector(from: start - HeartbeatCollector.before)
     watch.collect(instance, to: end + NacosTiming.accessLogResolution + 1, clusterState)
-    let seen = watch.beats.filter { $0.to <= end + Tolerance.sameRequest }
+    heard = watch.beats.filter { $0.to <= end + Tolerance.sameRequest }
+    let seen = heard.filter(\.wasAccepted)
     // The original and its forwarded copy are one beat: the line of the node that executed it counts, by which the
     // answer was made; copies lie within a second of each other.
     beats = seen.filter { $0.to > start }
@@ -290,117 +293,4 @@ final class OperationFacts {
       measured: measured, evidence: evidence, variant: variant)
   }
 
-}
-
-/// Collects the heartbeats of an open operation's instance before the heartbeat tables drop them.
-///
-/// The tables retain one minute, but an operation is evaluated after ten.
-struct HeartbeatCollector: Sendable {
-  /// How far the logged interval of two heartbeats can differ from the real one, in ms.
-  static let jitterMs = NacosTiming.accessLogResolution + OwnDuration.milliseconds(500)
-
-  /// One heartbeat, on the reference clock.
-  struct ObservedHeartbeat: Sendable {
-    var node: NodeID
-    /// The earliest time at which the heartbeat request began, and the latest at which it ended.
-    var from: Instant
-    var to: Instant
-    /// True if the response size indicates "unknown instance".
-    var unknown: Bool
-    var beat: Heartbeat
-  }
-
-  /// The heartbeats, sorted by time, node and file offset.
-  private(set) var beats: [ObservedHeartbeat] = []
-  /// The time up to which heartbeats have been collected, on the reference clock.
-  private(set) var until: Instant
-  /// Maximum number of stored heartbeats: twelve minutes at one per 5 s, including forwarded copies.
-  static let maxCount = 320
-  /// How long before an operation collection begins, in ms.
-  static let before = NacosTiming.beatInterval + jitterMs
-  /// Longest delay until a heartbeat appears in the access log, due to buffering and reordering, in ms.
-  static let settling = 3 * NacosTiming.accessLogFlush
-
-  init(from: Instant) { until = from }
-
-  /// Collects the heartbeats from the previous call up to `limit`.
-  mutating func collect(_ instance: InstanceID, to limit: Instant, _ clusterState: ClusterState) {
-    guard limit > until, beats.count < HeartbeatCollector.maxCount else { return }
-    var found: [ObservedHeartbeat] = []
-    clusterState.eachBeat(of: instance, from: until, to: limit - 1) { node, beat, at in
-      guard beat.status == 200 else { return }
-      found.append(
-        ObservedHeartbeat(
-          node: node, from: at - Int64(beat.durationMs), to: at + NacosTiming.accessLogResolution,
-          unknown: beat.flags.contains(.unknownInstance), beat: beat))
-    }
-    until = limit
-    found.sort {
-      ($0.to, $0.node, $0.beat.evidence.offset) < ($1.to, $1.node, $1.beat.evidence.offset)
-    }
-    let capacity = max(0, HeartbeatCollector.maxCount - beats.count)
-    beats += found.prefix(capacity)
-  }
-}
-
-extension Citation {
-  /// Creates a citation for a heartbeat, which is stored in a table rather than as an event.
-  init(_ beat: Heartbeat, of node: NodeID, at moment: Instant) {
-    var event = Event(
-      written: beat.written, node: node, log: .access, kind: .none, evidence: beat.evidence)
-    event.at = moment
-    self.init(event)
-  }
-}
-
-extension Citation? {
-  /// Keeps the later of two heartbeats.
-  ///
-  /// Ties go to the lowest node, so the result does not depend on table order.
-  mutating func keepLater(_ beat: Heartbeat, of node: NodeID, at moment: Instant) {
-    if let held = self, (moment, held.node) <= (held.at, node) { return }
-    self = Citation(beat, of: node, at: moment)
-  }
-}
-
-/// The evaluation of one operation: its deliveries, candidate causes and findings.
-///
-/// It is a class, because the records of instances and the report pass thousands of them around.
-package final class OperationResult: Sendable {
-  package let operation: Operation
-  package let deliveries: [Delivery]
-  package let differential: [CandidateCause]
-  package let findings: [Finding]
-  package let fate: RequestFate
-  private let tally: Boxed<HeartbeatTally>
-
-  package var heartbeats: HeartbeatTally? { tally.wrappedValue }
-
-  init(
-    operation: Operation, deliveries: [Delivery], differential: [CandidateCause],
-    findings: [Finding], fate: RequestFate = RequestFate(), heartbeats: HeartbeatTally? = nil
-  ) {
-    (self.operation, self.deliveries) = (operation, deliveries)
-    (self.differential, self.findings, self.fate) = (differential, findings, fate)
-    tally = Boxed(wrappedValue: heartbeats)
-  }
-
-  /// A hash of the findings, and of the deliveries of a request, for change detection.
-  ///
-  /// It also changes when a later operation ends one of the findings.
-  var fingerprint: Int {
-    findings.reduce(deliveriesFingerprint) {
-      $0 &+ $1.fingerprint &+ ($1.healed == false && operation.closedAt != nil ? 1 : 0)
-    }
-  }
-
-  private var deliveriesFingerprint: Int {
-    switch operation.kind {
-    case .register, .beatStop, .expire: 0
-    case .offline, .online, .deregister, .delete, .update, .write:
-      deliveries.reduce(operation.kind == .write ? 1 : 2) {
-        $0 &* 31 &+ ($1.state == .applied ? 1 : 0) &+ ($1.isPending ? 2 : 0)
-      }
-    }
-  }
 }

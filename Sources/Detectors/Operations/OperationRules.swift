@@ -14,11 +14,7 @@ package struct OperationRules: Detector {
   var takesShortPath = true
 
   private var next = 0
-  /// The heartbeats collected for the instance of each open operation, by operation id.
-  private var watches: [Int: HeartbeatCollector] = [:]
-  /// The evaluated offlines whose heartbeats go on, by operation id.
-  private var lastingOfflines: [Int: (instance: InstanceID, tally: HeartbeatTally)] = [:]
-  private var nextCollect = Instant.distantPast
+  private var watches = HeartbeatWatches()
   package private(set) var results: [OperationResult] = []
   /// The combined change-detection hash of all finished results.
   private var finishedFingerprint = 0
@@ -30,7 +26,7 @@ package struct OperationRules: Detector {
   ///
   /// Call before the cluster state drops their observations.
   package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
-    collect(now, clusterState)
+    Self.update(&results, with: watches.collect(at: now, from: next, clusterState))
     var known = HistoryCache()
     while next < clusterState.operations.nextID {
       guard let span = clusterState.operations.span(of: next) else {
@@ -40,79 +36,35 @@ package struct OperationRules: Detector {
       guard now - span.to >= OperationStore.window - Tolerance.sameRequest else { return }
       let operation = clusterState.operations[next]
       servicesByName.learn(clusterState.names)
-      if let operationResult = assess(operation, clusterState, &known, seals: true) {
-        store(compacted(operationResult))
-        if let tally = operationResult.heartbeats, tally.isOpen {
-          lastingOfflines[operation.id] = (operation.instance, tally)
-        }
-      }
-      watches[operation.id] = nil
+      let result = assess(operation, clusterState, &known, seals: true)
+      if let result { store(compacted(result)) }
+      watches.close(operation.id, tallies: result?.heartbeats ?? [])
       next += 1
     }
   }
 
-  /// Interval between heartbeat collections, in ms.
-  ///
-  /// A heartbeat is logged within 30 s and dropped from the tables after 60 s.
-  private static let collecting = OwnDuration.seconds(20)
-
-  /// Collects the heartbeats of open operations before the heartbeat tables drop them.
-  private mutating func collect(_ now: Instant, _ clusterState: ClusterState) {
-    guard now >= nextCollect else { return }
-    nextCollect = now + OperationRules.collecting
-    let settled = now - HeartbeatCollector.settling
-    for (id, tally) in lastingTallies(until: settled, clusterState) {
-      lastingOfflines[id]?.tally = tally
-      guard !tally.goesOn(at: settled) else { continue }
-      lastingOfflines[id] = nil
+  private static func update(
+    _ results: inout [OperationResult], with tallies: [Int: [HeartbeatTally]]
+  ) {
+    for (id, own) in tallies {
       if let index = results.lastIndex(where: { $0.operation.id == id }) {
-        results[index] = results[index].updated(tally)
+        results[index] = results[index].updated(own)
       }
-    }
-    for id in next..<clusterState.operations.nextID {
-      guard let one = clusterState.operations.watched(id) else { continue }
-      let end = min(
-        one.closedAt.map { $0 + NacosTiming.accessLogResolution + 1 } ?? settled, settled)
-      guard now - end <= ClusterState.beatMemory else { continue }
-      watches[id, default: HeartbeatCollector(from: one.from - HeartbeatCollector.before)]
-        .collect(one.instance, to: end, clusterState)
-    }
-  }
-
-  /// The tallies of the evaluated offlines whose heartbeats went on, counted up to `limit`.
-  private func lastingTallies(until limit: Instant, _ clusterState: ClusterState) -> [Int:
-    HeartbeatTally]
-  {
-    guard !lastingOfflines.isEmpty else { return [:] }
-    let operations = clusterState.operations
-    var requests: [InstanceID: Instant] = [:]
-    for id in next..<operations.nextID
-    where operations[id].status < 400 && operations[id].kind != .update {
-      let start = operations.start(of: id)
-      requests[operations[id].instance] = min(
-        start, requests[operations[id].instance, default: start])
-    }
-    return lastingOfflines.mapValues { instance, earlier in
-      var tally = earlier
-      tally.extend(to: limit, of: instance, nextRequest: requests[instance], clusterState)
-      return tally
     }
   }
 
   /// The finished results, with the heartbeats that have followed a long offline until now.
   package func results(at clusterState: ClusterState) -> [OperationResult] {
     var all = results
-    for (id, tally) in lastingTallies(until: clusterState.now + 1, clusterState) {
-      if let index = all.lastIndex(where: { $0.operation.id == id }) {
-        all[index] = all[index].updated(tally)
-      }
-    }
+    Self.update(
+      &all, with: watches.lastingTallies(until: clusterState.now + 1, before: next, clusterState))
     return all
   }
 
   /// Evaluates the remaining operations at the end of the input.
   package mutating func finish(_ clusterState: ClusterState) {
     servicesByName.learn(clusterState.names)
+    results = results(at: clusterState)
     var known = HistoryCache()
     // Group by service, so that each is replayed once.
     let left = (next..<clusterState.operations.nextID)
@@ -126,7 +78,7 @@ package struct OperationRules: Detector {
       judged.append((id, compacted(operationResult)))
     }
     for (_, operationResult) in judged.sorted(by: { $0.id < $1.id }) { store(operationResult) }
-    for (id, _) in left { watches[id] = nil }
+    watches = HeartbeatWatches()
     next = clusterState.operations.nextID
   }
 
@@ -196,7 +148,7 @@ package struct OperationRules: Detector {
       operation.kind != .write || operation.isUnnamedOffline ? history?.history(of: operation) : nil
     guard
       let facts = OperationFacts(
-        operation, watches[operation.id],
+        operation, watches[operation],
         deliveries: routine ?? clusterState.deliveries(of: operation, history, target),
         replays: history?.replays ?? [], clusterState)
     else {
@@ -230,6 +182,7 @@ package struct OperationRules: Detector {
       causes[index].verdict = min(causes[index].verdict, facts.identified)
     }
     let undoing = about.undoing(among: causes)
+    facts.tally = HeartbeatTally(facts, undoing: undoing)
     let found =
       findings(facts, causes, about, expired: expired, undoing: undoing, clusterState)
       + deliveryRules.findings(of: judged, facts.deliveries, clusterState)
@@ -239,7 +192,8 @@ package struct OperationRules: Detector {
       fate: RequestFate(
         undoing: undoing, expiry: expired, hadNoEffect: about.lackOfEffect(among: causes) != nil,
         isV1: facts.isV1),
-      heartbeats: facts.tally)
+      heartbeats: operation.kind == .write
+        ? watches.tallies(ofCandidates: operation, clusterState) : [facts.tally].compactMap(\.self))
   }
 
   /// The result for a request that changed only an instance's weight; nil for any other.

@@ -1,12 +1,12 @@
-import Analysis
+package import Analysis
 package import Primitives
 
 /// What became of an offline or removal apart from its deliveries. Findings and wrong listings both follow from it.
 package struct RequestFate: Sendable {
   /// How certain it is that the instance came back, or will, against the request; nil if nothing suggests that.
-  private(set) var verdict: Certainty?
+  package private(set) var verdict: Certainty?
   /// True unless the return is only possible, or is that of a new pod at the same address.
-  private(set) var isHarmful = false
+  package private(set) var isHarmful = false
   /// When Nacos deleted the state that the offline had set, while the instance ran.
   package private(set) var lostStateAt: Instant?
   private(set) var hadNoEffect = false

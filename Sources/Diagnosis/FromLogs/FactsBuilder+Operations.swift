@@ -33,8 +33,7 @@ extension FactsBuilder {
       deliveries: deliveries(of: result, explanations),
       differential: convertCauses(result.differential),
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence),
-      heartbeats: result.heartbeats.map(heartbeats),
-      connection: openConnection(after: result, among: publications))
+      signsOfLife: signsOfLife(after: result))
     // A failed request that was not forwarded has no evidence of being executed.
     if made.executedAt == nil, operation.wasAccepted {
       made.executedAt = operation.requested.map(moment)
@@ -52,7 +51,7 @@ extension FactsBuilder {
         isPersistent: clusterState.isPersistent(candidate.instance))
       return Facts.OperationCandidate(
         kind: candidate.kind, subject: subject, verdict: candidate.certainty,
-        evidence: evidence.ids(candidate.evidence))
+        evidence: evidence.ids(candidate.evidence), signsOfLife: signsOfLife(of: candidate, result))
     }
     return made
   }

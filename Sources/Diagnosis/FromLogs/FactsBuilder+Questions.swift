@@ -2,34 +2,72 @@ import Analysis
 import Detectors
 import Primitives
 
-// The facts that only `sync` and `heartbeats` need.
+// What the clients did after an offline or removal. Only `heartbeats` needs their connections.
 extension FactsBuilder {
-  func heartbeats(_ tally: HeartbeatTally) -> Facts.Operation.Heartbeats {
-    Facts.Operation.Heartbeats(
-      count: tally.count, first: tally.first.at.milliseconds, last: tally.last.at.milliseconds,
-      backAfterMs: tally.backAfterMs,
+  /// Nil if nothing shows that the target's process ran on.
+  func signsOfLife(after result: OperationResult) -> Facts.SignsOfLife? {
+    let operation = result.operation
+    guard operation.kind.hides, operation.wasAccepted, operation.via != .grpc,
+      var signs = signsOfLife(of: operation.instance, operation.client, operation.service, result)
+    else { return nil }
+    // A node that never got the change lists the instance for that reason, whatever the client does.
+    let returns = result.deliveries.filter { $0.state != .notApplied }.compactMap(\.back)
+    signs.mayHaveReturned = result.fate.lostStateAt != nil
+    guard let tally = result.heartbeats.first else {
+      signs.returnedAt = result.fate.isHarmful ? returns.map(\.changedAt).min()?.milliseconds : nil
+      return signs
+    }
+    // A longer list alone may be the effect of a click that put the instance online.
+    let isExplained = operation.kind.isRemoval || result.fate.verdict ?? .possible >= .likely
+    let shown = returns.filter { isExplained || $0.basis != .pushGap }.map(\.changedAt).min()
+    let isBlind = operation.kind.isRemoval || result.deliveries.allSatisfy { $0.end == .unknown }
+    signs.returnedAt = (shown ?? (isBlind ? tally.revival?.at : nil))?.milliseconds
+    return signs
+  }
+
+  /// The same for an instance that a click may have taken offline.
+  func signsOfLife(of candidate: Operation.WriteCandidate, _ result: OperationResult) -> Facts
+    .SignsOfLife?
+  {
+    guard candidate.kind == .offline, result.operation.wasAccepted else { return nil }
+    return signsOfLife(of: candidate.instance, candidate.client, candidate.service, result)
+  }
+
+  private func signsOfLife(
+    of instance: InstanceID, _ client: ClientID, _ service: ServiceID, _ result: OperationResult
+  ) -> Facts.SignsOfLife? {
+    if let tally = result.heartbeats.first(where: { $0.instance == instance }) {
+      return Facts.SignsOfLife(heartbeats: heartbeats(tally))
+    }
+    guard answersQuestions, let done = result.operation.span?.to else { return nil }
+    let host = instance.isNone ? clusterState.names.ip(client) : clusterState.names.ip(instance)
+    let open = clusterState.publication(of: service, from: host, at: done, among: publications)
+    guard open != nil || mayBeConnectedSinceBeforeLogs(instance, result) else { return nil }
+    let end = [open?.to, result.operation.closedAt].compactMap(\.self).min()
+    let name = open.map { InputText(clusterState.names.text($0.client)) }
+    return Facts.SignsOfLife(connection: .init(client: name, until: end?.milliseconds))
+  }
+
+  private func heartbeats(_ tally: HeartbeatTally) -> Facts.SignsOfLife.Heartbeats {
+    Facts.SignsOfLife.Heartbeats(
+      count: tally.count, refusedCount: tally.refusedCount, first: tally.first.at.milliseconds,
+      last: tally.last.at.milliseconds, revival: tally.revival?.at.milliseconds,
       goOn: tally.goesOn(at: clusterState.closing) && clusterState.shutdown == nil,
       evidence: evidence.ids(tally.evidence))
   }
 
-  /// The connection that outlasted a request from somebody else; nil if its instance sends heartbeats or had left.
-  func openConnection(
-    after result: OperationResult, among publications: [Publication.Key: [Publication]]
-  ) -> Facts.Operation.OpenConnection? {
+  /// True for an offline of an instance that sends no heartbeats, on nodes whose logs lack its connection.
+  private func mayBeConnectedSinceBeforeLogs(_ instance: InstanceID, _ result: OperationResult)
+    -> Bool
+  {
     let operation = result.operation
-    guard operation.kind.hides, operation.via != .grpc, operation.status < 400,
-      result.heartbeats == nil,
-      let done = operation.span?.to
-    else { return nil }
-    let host = operation.target.host(clusterState.names)
-    let open = [operation.service, .none].lazy.compactMap { service in
-      publications[Publication.Key(service, host: host)]?.last {
-        $0.from <= done && done < $0.to ?? .distantFuture
-      }
-    }.first
-    guard let open else { return nil }
-    let end = [open.to, operation.closedAt].compactMap(\.self).min()
-    return .init(client: InputText(clusterState.names.text(open.client)), until: end?.milliseconds)
+    guard operation.kind == .offline, !operation.persistent, let span = operation.span,
+      !clusterState.state(of: span.node).isV1(at: span.from),
+      !result.deliveries.contains(where: { $0.reason == .absent })
+    else { return false }
+    // Its heartbeats would show in an access log, and its expiry in naming-server.log.
+    return clusterState.coverage.showsAllRequests(at: span.to)
+      && clusterState.servers.allSatisfy { clusterState.coverage.has(.namingServer, on: $0) }
+      && !clusterState.isRegisteredOverHTTP(instance)
   }
-
 }

@@ -256,7 +256,7 @@ package final class FactsBuilder {
 
   private func cite(_ result: OperationResult) {
     evidence.cite(result.operation.evidence)
-    if answersQuestions, let tally = result.heartbeats { evidence.cite(tally.evidence) }
+    for tally in result.heartbeats where answersQuestions { evidence.cite(tally.evidence) }
     result.deliveries.borrowed.visit { delivery in
       evidence.cite(delivery.evidence)
       if let back = delivery.back { evidence.cite(back.evidence) }

@@ -93,6 +93,8 @@ extension FactsBuilder {
     {
       facts.filters.removeAll { $0.option == "--until" }
     }
+    facts.askedSpan = Facts.Interval(
+      from: selection.since?.milliseconds, to: selection.until?.milliseconds)
     facts.selectedSpan = selectedSpan
     if let until = selection.until, let end = facts.span.to, until.milliseconds < end {
       facts.until = until.milliseconds

@@ -114,7 +114,9 @@ package struct Facts: Sendable {
   /// Acknowledged problems, in the order of the `--known` file.
   package var known: [KnownIssue] = []
   package var filters: [Filter] = []
-  /// The time that `--since` and `--until` select, with the problems that reach beyond it.
+  /// The time that `--since` and `--until` select.
+  package var askedSpan = Interval()
+  /// That time, with the problems that reach beyond it.
   package var selectedSpan = Interval()
   /// The time given with `--until`, if the logs go on after it.
   var until: Int64?

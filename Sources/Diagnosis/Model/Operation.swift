@@ -30,8 +30,7 @@ extension Facts {
     /// Up to eight guesses at what an unidentified `write` request did, best first.
     package var candidates: [OperationCandidate] = []
     package var evidence: [String] = []
-    @Boxed package var heartbeats: Heartbeats?
-    @Boxed package var connection: OpenConnection?
+    @Boxed package var signsOfLife: SignsOfLife?
   }
 
   package struct Cause: Sendable {
@@ -55,6 +54,7 @@ extension Facts {
     package var subject = Subject()
     package internal(set) var verdict = Certainty.possible
     package var evidence: [String] = []
+    @Boxed package var signsOfLife: SignsOfLife?
   }
 }
 

@@ -2,6 +2,8 @@ import Primitives
 
 /// The output of `heartbeats`.
 package struct HeartbeatsOutput: QuestionOutput {
+  private typealias Row = HeartbeatsAfterOffline.Row
+
   private let answer: HeartbeatsAfterOffline
   /// By the id of the operation.
   private let senders: [String: InputText]
@@ -18,29 +20,31 @@ package struct HeartbeatsOutput: QuestionOutput {
     HeartbeatWording(answer, wording).document(senders: senders)
   }
 
-  /// The requests with heartbeats, followed by those with a connection.
+  /// The requests with heartbeats, followed by the others with a connection.
   package func csvRows(_ wording: Wording) -> [[String]] {
     let cells = CSVCells(redactor: wording.words.redactor)
-    func common(_ operation: Facts.Operation) -> [String] {
-      [cells.time(operation.began), operation.kind.rawValue] + cells.subject(operation.subject)
-        + [cells.text(operation.by?.address), operation.via?.rawValue ?? ""]
-    }
     let header =
       ["effect", "back_after_ms", "at", "request"] + CSVCells.subjectHeader
       + ["by", "via", "count", "first", "last", "sender", "connection", "open_ms"]
-    let requests = answer.requests.map { request -> [String] in
-      let beats = request.heartbeats
-      var row = [request.effect.name, cells.number(request.effect.backAfterMs)]
-      row += common(request.operation)
-      row += [String(beats.count), cells.time(beats.first), cells.time(beats.last)]
-      return row + [cells.text(senders[request.operation.id]), "", ""]
-    }
-    let connections = answer.connections.map { connection -> [String] in
-      var row = [connection.isOpen ? "still-connected" : "stayed-connected", ""]
-      row += common(connection.operation)
-      return row + ["", "", "", "", cells.text(connection.client), String(connection.openMs)]
-    }
-    return [header] + requests + connections
+      + ["refused", "listed_on", "candidates"]
+    let rows = answer.requests + answer.connections.filter { $0.heartbeats == nil }
+    return [header]
+      + rows.map { row -> [String] in
+        let (operation, beats) = (row.operation, row.heartbeats)
+        var all = [csvEffect(of: row), cells.number(row.backAfterMs), cells.time(row.at)]
+        all += [row.kind.rawValue] + cells.subject(row.subject)
+        all += [cells.text(operation.by?.address), operation.via?.rawValue ?? ""]
+        all += [cells.number(beats?.count), cells.time(beats?.first), cells.time(beats?.last)]
+        all += [cells.text(senders[operation.id]), cells.text(row.connection?.client)]
+        all += [cells.number(row.connection?.openMs), cells.number(beats?.refusedCount)]
+        let lists = [row.listed.nodes, row.candidates.compactMap(\.subject.address)]
+        return all + lists.map { $0.map(cells.text).joined(separator: " ") }
+      }
+  }
+
+  private func csvEffect(of row: Row) -> String {
+    guard row.heartbeats == nil, !row.effect.isHarmful else { return row.effect.rawValue }
+    return row.connection?.isOpen == true ? "still-connected" : "stayed-connected"
   }
 
   /// The answer as `nacoscope.heartbeats/1`.
@@ -52,48 +56,43 @@ package struct HeartbeatsOutput: QuestionOutput {
       json.member("caveats", texts.caveats.map(\.plainText))
       json.member("nodesWithoutAccessLog", diagnosis.facts.nodes(without: .access))
       json.member("unidentifiedRequests", answer.unidentifiedCount)
-      json.objects("requests", answer.requests) { json, request in
-        json.outlastedRequest(request.operation)
-        json.member("count", request.heartbeats.count)
-        json.member("first", at: request.heartbeats.first)
-        json.member("last", at: request.heartbeats.last)
-        json.member("sender", senders[request.operation.id])
-        json.member("effect", request.effect.name)
-        json.member("backAfterMs", request.effect.backAfterMs)
+      json.objects("requests", answer.requests) { json, row in
+        json.request(row)
+        json.member("count", row.heartbeats?.count)
+        json.member("refused", row.heartbeats?.refusedCount)
+        json.member("first", at: row.heartbeats?.first)
+        json.member("last", at: row.heartbeats?.last)
+        json.member("broughtBackAt", at: row.effect == .cameBack ? row.heartbeats?.revival : nil)
+        json.member("sender", senders[row.operation.id])
       }
-      json.objects("connections", answer.connections) { json, connection in
-        json.outlastedRequest(connection.operation)
-        json.member("client", connection.client)
-        json.member("openMs", connection.openMs)
-        json.member("stillOpen", connection.isOpen)
+      json.objects("connections", answer.connections) { json, row in
+        json.request(row)
+        json.member("client", row.connection?.client ?? "")
+        json.member("openMs", row.connection?.openMs)
+        json.member("stillOpen", row.connection?.isOpen == true)
       }
+      json.objects("silentOfflines", answer.rows.filter { !$0.ranOn }) { $0.request($1) }
     }
-  }
-}
-
-extension HeartbeatsAfterOffline.Effect {
-  fileprivate var name: String {
-    switch self {
-    case .cameBack: "came-back"
-    case .neverLeft: "never-left"
-    case .stillArriving: "still-arriving"
-    case .unknown: "unknown"
-    case .stayedOffline: "stayed-offline"
-    }
-  }
-
-  fileprivate var backAfterMs: Int64? {
-    if case .cameBack(let afterMs) = self { afterMs } else { nil }
   }
 }
 
 extension JSONWriter {
-  fileprivate mutating func outlastedRequest(_ operation: Facts.Operation) {
-    member("request", operation.kind)
-    member("subject", operation.subject)
-    member("at", at: operation.began)
+  fileprivate mutating func request(_ row: HeartbeatsAfterOffline.Row) {
+    let operation = row.operation
+    member("request", row.kind)
+    member("subject", row.subject)
+    member("at", at: row.at)
     member("node", (operation.requestedAt ?? operation.executedAt)?.node)
     member("by", operation.by?.address)
     member("via", operation.via)
+    member("effect", row.effect)
+    member("backAfterMs", row.backAfterMs)
+    member("listedOn", row.listed.nodes)
+    objects("candidates", row.candidates) { json, candidate in
+      json.member("ip", candidate.subject.ip)
+      json.member("port", candidate.subject.port)
+      json.member("count", candidate.heartbeats?.count ?? 0)
+      json.member("openMs", candidate.connection?.openMs)
+    }
   }
 }

@@ -36,14 +36,19 @@ extension QuestionDocument {
   fileprivate var markdown: String {
     var blocks: [DocumentBlock] = [.heading(title, level: 1), .paragraph(.strong(summary))]
     blocks += ([scope] + caveats).filter { !$0.isEmpty }.map { .paragraph($0) }
-    for part in parts {
+    let sections = parts.map { part -> String in
       switch part {
-      case .paragraph(let text): blocks.append(.paragraph(text))
-      case .table(let table): blocks.append(.table(table))
-      case .chart: break
+      case .paragraph(let text): return MarkdownReport.render([.paragraph(text)])
+      case .table(let table): return MarkdownReport.render([.table(table)])
+      case .group(let group):
+        let rest = [group.rest].compactMap(\.self).map(DocumentBlock.paragraph)
+        return MarkdownReport.render([.paragraph(group.title), .table(group.table)] + rest)
+      case .chart(let lines):
+        let text = lines.map { Escaping.terminal($0.plainText) }.joined(separator: "\n")
+        return Escaping.fence(text).map { $0 + "\n" }.joined()
       }
     }
-    return MarkdownReport.render(blocks)
+    return ([MarkdownReport.render(blocks)] + sections).joined(separator: "\n")
   }
 }
 

@@ -23,8 +23,35 @@ struct QuestionText {
     switch part {
     case .paragraph(let text): writer.wrapped(text)
     case .table(let table): lines(table)
+    case .group(let group): lines(group)
     case .chart(let lines): writer.wraps ? lines.map { writer.line($0) } : []
     }
+  }
+
+  /// The title, and the rows without their headings. A cell that does not fit the terminal begins a line of its own.
+  private func lines(_ group: QuestionDocument.Group) -> [String] {
+    let rows = group.table.rows
+    let widths = group.table.head.indices.map { column in
+      rows.map { width(of: $0[column]) }.max() ?? 0
+    }
+    func fits(_ count: Int) -> Bool {
+      !writer.wraps || widths.prefix(count).reduce(2 * count, +) <= writer.width
+    }
+    let count =
+      widths.indices.last { fits($0 + 1) && !(group.hasLongEnd && $0 == widths.count - 1) }
+      .map { $0 + 1 } ?? 0
+    let lines = rows.flatMap { row in
+      let cells = row.prefix(count).enumerated().map { column, cell in
+        let padding = String(repeating: " ", count: widths[column] - width(of: cell))
+        return column == 0 && group.alignsFigures
+          ? padding + writer.line(cell) : writer.line(cell) + padding
+      }
+      let rest = Array(row.dropFirst(count)).packed("  ", width: writer.width - 6)
+      return [joined([""] + cells)]
+        + rest.flatMap { writer.wrapped($0, prefix: "      ") }
+    }
+    return writer.wrapped(group.title) + lines
+      + (group.rest.map { writer.wrapped(.toned($0, .faint), prefix: "  ") } ?? [])
   }
 
   /// Aligns the columns that fit the terminal; the others follow each row with their headings.
@@ -38,10 +65,10 @@ struct QuestionText {
       count -= 1
     }
     func aligned(_ row: [RichText]) -> String {
-      let cells = zip(row.prefix(count), widths).map { cell, columnWidth in
-        writer.line(cell) + String(repeating: " ", count: columnWidth + 2 - width(of: cell))
-      }
-      return String(cells.joined().reversed().drop { $0 == " " }.reversed())
+      joined(
+        zip(row.prefix(count), widths).map { cell, columnWidth in
+          writer.line(cell) + String(repeating: " ", count: columnWidth - width(of: cell))
+        })
     }
     return [aligned(head)]
       + table.rows.flatMap { row in
@@ -52,6 +79,10 @@ struct QuestionText {
             writer.wrapped($0, prefix: "    ")
           }
       }
+  }
+
+  private func joined(_ cells: [String]) -> String {
+    String(cells.joined(separator: "  ").reversed().drop { $0 == " " }.reversed())
   }
 
   private func width(of cell: RichText) -> Int {

@@ -15,31 +15,6 @@ package struct DelayWording: SectionBuilder {
     return wording.asSentence([words(what), why(delay)].joined(separator: words.colon))
   }
 
-  /// A row for each of these delays, in their order.
-  package func table(_ delays: [SyncDelays.Delay]) -> Table {
-    wording.questionTable([.delay, .at, .change, .instance, .from, .lateOn, .why], delays.map(row))
-  }
-
-  private func row(_ delay: SyncDelays.Delay) -> [RichText] {
-    var time = figure(delay.bounds)
-    var reasons = [why(delay)]
-    if !delay.hasArrived {
-      time = .toned(words(WordingDelay.never), .trouble)
-      reasons.append(words(WordingDelay.lacked(time: figure(delay.milliseconds))))
-    }
-    return [
-      time, clock.second(delay.at), words(delay.change), wording.instanceCell(delay.subject),
-      origin(of: delay), words(delay.node),
-      reasons.joined(separator: words.itemSemicolon),
-    ]
-  }
-
-  private func origin(of delay: SyncDelays.Delay) -> RichText {
-    guard let origin = delay.origin else { return "–" }
-    return delay.forwarder.map { words(WordingDelay.forwarded(asked: $0, node: origin)) }
-      ?? words(origin)
-  }
-
   /// The number of the incident that the delay belongs to.
   package func incident(of delay: SyncDelays.Delay) -> Int? {
     [delay.delivery.cause, delay.source].lazy.compactMap(\.self).compactMap {
@@ -47,11 +22,16 @@ package struct DelayWording: SectionBuilder {
     }.first
   }
 
+  /// The first clause of the node problem that explains a delay.
+  func problem(of delay: SyncDelays.Delay) -> RichText? {
+    facts.nodeProblems.first { $0.id == delay.delivery.cause }.flatMap {
+      words.clauses(of: $0.title).first
+    }
+  }
+
   /// The node problem or, without one, what went wrong inside Nacos; nil if the logs show neither.
   package func cause(of delay: SyncDelays.Delay) -> RichText? {
-    if let problem = facts.nodeProblems.first(where: { $0.id == delay.delivery.cause }) {
-      return words.clauses(of: problem.title).first
-    }
+    if let problem = problem(of: delay) { return problem }
     switch delay.delivery.mechanism {
     // These only repeat that the change was late.
     case nil, .unknown, .offlineNotReceived, .removalNotReceived, .registrationNotReceived:

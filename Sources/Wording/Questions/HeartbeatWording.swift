@@ -2,6 +2,8 @@ package import Primitives
 
 /// Words the heartbeats and connections that outlasted an offline or removal.
 package struct HeartbeatWording {
+  typealias Row = HeartbeatsAfterOffline.Row
+
   private let answer: HeartbeatsAfterOffline
   private let wording: Wording
   private var words: Localizer { wording.words }
@@ -16,19 +18,16 @@ package struct HeartbeatWording {
     guard answer.outcome != .unknown else { return words(WordingBeats.unseen) }
     var sentences: [WordingBeats] = []
     if answer.outcome == .incomplete { sentences.append(.incomplete) }
-    let others = answer.requests.count - answer.effectCount
-    if answer.effectCount > 0 {
-      sentences.append(.cameBack(count: answer.effectCount))
-      if others > 0 { sentences.append(.followedToo(count: others)) }
-    } else if others > 0 {
-      sentences.append(.followed(count: others))
-      if !answer.requests.contains(where: { $0.effect == .unknown }) { sentences.append(.harmless) }
-    } else {
+    let (requests, connectionCount) = (answer.certainRequests, answer.connections.count)
+    if answer.returnCount > 0 { sentences.append(.cameBack(count: answer.returnCount)) }
+    if !requests.isEmpty {
+      sentences.append(.followed(count: requests.count))
+      let isKnown = !requests.contains { $0.effect == .unknown }
+      if isKnown, answer.returnCount == 0 { sentences.append(.harmless) }
+    } else if answer.returnCount == 0 {
       sentences.append(answer.examinedCount + answer.unidentifiedCount == 0 ? .noRequest : .absent)
     }
-    if !answer.connections.isEmpty {
-      sentences.append(.connections(count: answer.connections.count))
-    }
+    if connectionCount > 0 { sentences.append(.connections(count: connectionCount)) }
     return sentences.map { words($0) }.joined(separator: words.gap)
   }
 
@@ -41,69 +40,112 @@ package struct HeartbeatWording {
     return notes
   }
 
-  /// A row for each request; `senders` is by the id of the operation.
-  func table(
-    _ requests: ArraySlice<HeartbeatsAfterOffline.Request>, senders: [String: InputText] = [:]
-  ) -> Table {
-    let rows = requests.map { request -> [RichText] in
-      let beats = request.heartbeats
-      return cells(of: request.operation) + [
-        "\(beats.count)", effect(of: request),
-        wording.clock.span(Facts.Interval(from: beats.first, to: beats.last)),
-        senders[request.operation.id].map { words($0) } ?? RichText(),
-        sender(of: request.operation),
-      ]
-    }
-    return wording.questionTable(
-      [.at, .request, .instance, .beats, .effect, .period, .sender, .by], rows)
-  }
-
-  /// At most `limit` rows, the longest first.
-  package func connectionRows(limit: Int) -> Table {
-    let rows = answer.connections.prefix(limit).map { connection -> [RichText] in
-      let time = RoundedDuration(atLeastOneSecond: connection.openMs)
-      return cells(of: connection.operation) + [
-        connection.isOpen ? words(WordingBeats.stillOpen(time: time)) : words(time),
-        words.code(connection.client), sender(of: connection.operation),
-      ]
-    }
-    return wording.questionTable([.at, .request, .instance, .openFor, .connection, .by], rows)
-  }
-
+  /// The notable rows, by their effect, and a count of the others; a name or `--all` asks for those too.
   package func document(senders: [String: InputText]) -> QuestionDocument {
-    let limit = wording.questionRowLimit
     var document = QuestionDocument(
       .heartbeats, answer.outcome, answer.verdict, summary: summary, caveats: caveats, wording)
-    document.append(
-      table(answer.requests.prefix(limit), senders: senders), of: answer.requests.count, words)
-    if !answer.connections.isEmpty { document.parts.append(.paragraph(words(WordingBeats.grpc))) }
-    document.append(connectionRows(limit: limit), of: answer.connections.count, words)
+    let showsAll = wording.options.showsAll || wording.narrowedTo != nil
+    var counts: [RichText] = []
+    for rows in answer.rows.filter({ showsAll || $0.ranOn }).grouped(by: \.effect) {
+      let effect = rows[0].effect
+      guard showsAll || effect.isNotable else {
+        let count = effect == .unknown ? WordingBeats.unknownCount : WordingBeats.normalCount
+        counts.append(words(count(rows.count)))
+        continue
+      }
+      let shown = rows.prefix(wording.questionRowLimit)
+      document.append(
+        words(effect), table(shown, senders: senders), of: rows.count, hasLongEnd: true, words)
+    }
+    if !counts.isEmpty {
+      let line = counts + [words(WordingQuestion.allLists)]
+      document.parts.append(.paragraph(line.joined(separator: words.gap)))
+    }
     return document
   }
 
-  private func cells(of operation: Facts.Operation) -> [RichText] {
-    [
-      operation.began.map(wording.clock.second) ?? "–", words(operation.kind),
-      wording.instanceCell(operation.subject),
+  /// `senders` is by the id of the operation.
+  func table(_ rows: ArraySlice<Row>, senders: [String: InputText] = [:]) -> Table {
+    let cells = rows.map { row -> [RichText] in
+      let story = sentences(about: row, from: senders[row.operation.id]) + [asker(of: row)]
+      return [
+        wording.clock.second(row.at), words(row.kind), wording.instanceCell(row.subject),
+        story.compactMap(\.self).joined(separator: words.gap),
+      ]
+    }
+    return wording.questionTable([.at, .request, .instance, .story], cells)
+  }
+
+  /// The effect on the lists, and what the client did.
+  func sentences(about row: Row, from sender: InputText? = nil) -> [RichText?] {
+    guard row.candidates.isEmpty else { return [effect(of: row)] + candidates(of: row) }
+    let signs =
+      row.heartbeats.map { heartbeats($0, from: sender) } ?? row.connection.map(connection)
+    let silence = row.subject.ip == nil ? WordingBeats.noCandidate : .silent
+    return [effect(of: row), signs ?? words(silence)]
+  }
+
+  private func effect(of row: Row) -> RichText? {
+    let (nodes, time) = (
+      NameList(row.listed.nodes), RoundedDuration(atLeastOneSecond: row.listed.milliseconds)
+    )
+    let text: WordingBeats
+    switch row.effect {
+    case .cameBack:
+      let after = RoundedDuration(atLeastOneSecond: row.backAfterMs ?? 0)
+      text =
+        row.heartbeats?.revival.map { .backByBeat(at: wording.clock.second($0)) }
+        ?? .back(time: after)
+    case .neverLeft: text = .neverLeft
+    case .stayedListed where row.listed.milliseconds == 0: text = .notAppliedOn(nodes: nodes)
+    case .stayedListed where row.listed.isOver: text = .stayedListed(nodes: nodes, time: time)
+    case .stayedListed: text = .stillListed(nodes: nodes, time: time)
+    case .stillRunning, .unknown: return nil
+    case .stayedOffline: text = row.kind == .offline ? .stayedOffline : .stayedRemoved
+    }
+    return .toned(words(text), row.effect.isHarmful ? .trouble : nil)
+  }
+
+  private func heartbeats(_ beats: Facts.SignsOfLife.Heartbeats, from sender: InputText?)
+    -> RichText
+  {
+    let text = beats.goOn ? WordingBeats.beatsSoFar : WordingBeats.beatsUntil
+    var parts = [text(beats.count, wording.clock.second(beats.last))]
+    if let sender { parts.append(.sender(address: sender)) }
+    if beats.refusedCount > 0 { parts.append(.refused(count: beats.refusedCount)) }
+    return wording.asSentence(parts.map { words($0) }.joined(separator: words.comma))
+  }
+
+  private func connection(_ connection: HeartbeatsAfterOffline.Connection) -> RichText {
+    let time = RoundedDuration(atLeastOneSecond: connection.openMs)
+    let text: WordingBeats =
+      switch (connection.client, connection.isOpen) {
+      case (nil, true): .probablyRuns
+      case (nil, false): .probablyRan(time: time)
+      case (_, true): .stillOpen(time: time)
+      case (_, false): .stayedOpen(time: time)
+      }
+    return words(text)
+  }
+
+  private func candidates(of row: Row) -> [RichText?] {
+    func sentence(
+      _ text: (RichText) -> WordingBeats, _ isOne: (HeartbeatsAfterOffline.Candidate) -> Bool
+    ) -> RichText? {
+      let addresses = row.candidates.filter(isOne).compactMap(\.subject.address).distinct
+      return addresses.isEmpty ? nil : words(text(wording.codes(addresses)))
+    }
+    return [
+      words(WordingBeats.onlyService),
+      sentence({ .keptBeating(names: $0) }, { $0.heartbeats != nil }),
+      sentence({ .stayedConnected(names: $0) }, { $0.connection != nil }),
+      sentence({ .wentSilent(names: $0) }, { $0.heartbeats == nil && $0.connection == nil }),
     ]
   }
 
-  private func sender(of operation: Facts.Operation) -> RichText {
-    guard let via = operation.via else { return RichText() }
-    guard let address = operation.by?.address, !address.isEmpty else { return words(via) }
+  private func asker(of row: Row) -> RichText? {
+    guard let via = row.operation.via, let address = row.operation.by?.address, !address.isEmpty
+    else { return nil }
     return words(WordingBeats.sentBy(address: address, via: via))
-  }
-
-  func effect(of request: HeartbeatsAfterOffline.Request) -> RichText {
-    switch request.effect {
-    case .cameBack(let afterMs):
-      .toned(
-        words(WordingBeats.backAfter(time: RoundedDuration(atLeastOneSecond: afterMs))), .trouble)
-    case .neverLeft: words(WordingBeats.neverLeft)
-    case .stillArriving: words(WordingBeats.stillArriving)
-    case .unknown: words(WordingBeats.unknownEffect)
-    case .stayedOffline where request.operation.kind == .offline: words(WordingBeats.stayedOffline)
-    case .stayedOffline: words(WordingBeats.stayedRemoved)
-    }
   }
 }

@@ -5,8 +5,21 @@ package struct QuestionDocument {
   package enum Part {
     case paragraph(RichText)
     case table(Table)
-    /// Lines that only a terminal shows.
+    case group(Group)
+    /// Lines of fixed width, which a terminal and Markdown show.
     case chart([RichText])
+  }
+
+  /// Rows under a common title.
+  package struct Group {
+    package let title: RichText
+    package let table: Table
+    /// The count of the rows that are left out.
+    package let rest: RichText?
+    /// True if the first column has figures.
+    package let alignsFigures: Bool
+    /// True if the last column has sentences, which text puts below their row.
+    package let hasLongEnd: Bool
   }
 
   /// The number of rows of a table without `--all`.
@@ -34,12 +47,18 @@ package struct QuestionDocument {
     scope = wording.questionScope
   }
 
-  /// Appends a table unless it is empty, and a note if it has fewer than `total` rows.
-  mutating func append(_ table: Table, of total: Int, _ words: Localizer) {
-    guard !table.rows.isEmpty else { return }
-    parts.append(.table(table))
-    let rest = total - table.rows.count
-    if rest > 0 { parts.append(.paragraph(words(WordingQuestion.moreRows(count: rest)))) }
+  /// Appends a group that has the first of `total` rows.
+  mutating func append(
+    _ title: RichText, _ table: Table, of total: Int, alignsFigures: Bool = false,
+    hasLongEnd: Bool = false, _ words: Localizer
+  ) {
+    let count = total - table.rows.count
+    let rest = count > 0 ? words(WordingQuestion.moreRows(count: count)) : nil
+    parts.append(
+      .group(
+        Group(
+          title: title, table: table, rest: rest, alignsFigures: alignsFigures,
+          hasLongEnd: hasLongEnd)))
   }
 }
 
@@ -53,8 +72,8 @@ extension Wording {
       let nodes = words(WordingAnswer.nodes(count: facts.nodes.count))
       parts.append([nodes, list(versions)].joined(separator: " "))
     }
-    let from = [facts.span.from, facts.selectedSpan.from].compactMap(\.self).max()
-    let to = [facts.span.to, facts.selectedSpan.to].compactMap(\.self).min()
+    let from = [facts.span.from, facts.askedSpan.from].compactMap(\.self).max()
+    let to = [facts.span.to, facts.askedSpan.to].compactMap(\.self).min()
     if let from, let to, clock.isKnown(from) {
       parts.append([clock.minutes(from, to), clock.zone ?? ""].joined(separator: " "))
     }

@@ -22,35 +22,42 @@ struct QuestionFlags: SectionBuilder {
 
   /// The number of requests that heartbeats followed, and the worst; nil if there was none.
   var heartbeats: RichText? {
-    let answer = wording.heartbeatsAfterOffline
-    guard let worst = answer.requests.first else { return nil }
-    let line = words(
-      WordingFlag.beats(
-        beats: worst.heartbeats.count, effect: HeartbeatWording(answer, wording).effect(of: worst),
-        instance: wording.instanceName(worst.operation.subject), kind: worst.operation.kind))
-    guard answer.requests.count > 1 else { return line }
-    return words(WordingFlag.manyBeats(count: answer.requests.count, worst: line))
+    let requests = wording.heartbeatsAfterOffline.certainRequests
+    guard let worst = requests.first(where: \.candidates.isEmpty), let beats = worst.heartbeats
+    else { return nil }
+    let (instance, until) = (wording.instanceName(worst.subject), clock.second(beats.last))
+    let text: WordingFlag =
+      switch (worst.effect, beats.revival) {
+      case (.cameBack, let revival?):
+        .revived(at: clock.second(revival), instance: instance, kind: worst.kind, until: until)
+      case (.cameBack, nil): .cameBack(instance: instance, kind: worst.kind, until: until)
+      case (.stayedListed, _), (.neverLeft, _):
+        .beatsWhileListed(
+          beats: beats.count, instance: instance, kind: worst.kind,
+          nodes: NameList(worst.listed.nodes))
+      case (.stillRunning, _): .stillBeats(instance: instance, kind: worst.kind)
+      case (.unknown, _): .beats(beats: beats.count, instance: instance, kind: worst.kind)
+      case (.stayedOffline, _):
+        .harmlessBeats(beats: beats.count, instance: instance, kind: worst.kind)
+      }
+    return words(
+      requests.count > 1 ? WordingFlag.manyBeats(count: requests.count, worst: words(text)) : text)
   }
 
-  /// A table of the incident's worst late changes, and one of its heartbeats.
+  /// A table of the incident's worst late changes, and one of the heartbeats that had an effect.
   func blocks(of incident: Incident) -> [DocumentBlock] {
-    let delays = wording.syncDelays.delays(in: incident)
+    var blocks: [DocumentBlock] = []
+    let changes = DelayGroups.changes(of: wording.syncDelays.delays(in: incident))
+    if !changes.isEmpty {
+      let table = DelayGroups(wording).table(changes.prefix(Self.maxRows))
+      blocks += [.paragraph(words(WordingFlag.lateRows(count: changes.count))), .table(table)]
+    }
     let answer = wording.heartbeatsAfterOffline
     let requests = answer.requests(in: incident)
-    let delayTable = DelayWording(wording).table(Array(delays.prefix(Self.maxRows)))
-    let beatTable = HeartbeatWording(answer, wording).table(requests.prefix(Self.maxRows))
-    // The chapter itself says why, and the senders would have to be read from the logs.
-    return blocks(.lateRows(count: delays.count), delayTable, without: .why)
-      + blocks(.beatRows(count: requests.count), beatTable, without: .sender)
-  }
-
-  private func blocks(_ lead: WordingFlag, _ table: Table, without column: WordingQuestionHeading)
-    -> [DocumentBlock]
-  {
-    guard !table.rows.isEmpty else { return [] }
-    let kept = table.head.indices.filter { table.head[$0] != words(column) }
-    let narrowed = Table(
-      head: kept.map { table.head[$0] }, rows: table.rows.map { row in kept.map { row[$0] } })
-    return [.paragraph(words(lead)), .table(narrowed)]
+    guard !requests.isEmpty else { return blocks }
+    blocks.append(.paragraph(words(WordingFlag.beatRows(count: requests.count))))
+    let harmful = requests.filter(\.effect.isHarmful).prefix(Self.maxRows)
+    return blocks
+      + (harmful.isEmpty ? [] : [.table(HeartbeatWording(answer, wording).table(harmful))])
   }
 }

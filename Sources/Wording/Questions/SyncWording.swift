@@ -12,7 +12,7 @@ package struct SyncWording {
     self.wording = wording
   }
 
-  /// "14 of 1017 changes reached a node over 4 s late. The usual delay is 1.1 s."
+  /// "14 of 1017 changes reached a node over 4 s late. They usually take 1.1 s."
   package var summary: RichText {
     var sentences = [words(verdict)]
     if let usual = delays.usual {
@@ -54,6 +54,9 @@ package struct SyncWording {
     } else if delays.unmeasuredCount > 0 {
       notes.append(words(WordingDelay.unmeasured(count: delays.unmeasuredCount)))
     }
+    if case let (count, nodes) = delays.decidedByClocks, count > 0 {
+      notes.append(words(WordingDelay.clockDecides(count: count, nodes: NameList(nodes))))
+    }
     return notes
   }
 
@@ -66,21 +69,14 @@ package struct SyncWording {
     return wording.questionTable([.node, .changes, .median, .percentile, .slowest, .never], rows)
   }
 
-  /// At most `limit` rows, of which those that never arrived come first but leave half to the late ones.
-  private func worst(limit: Int) -> [SyncDelays.Delay] {
-    let never = delays.never.prefix(limit - min(delays.late.count, limit / 2))
-    return Array(never) + delays.late.prefix(limit - never.count)
-  }
-
   package var document: QuestionDocument {
     var document = QuestionDocument(
       .sync, delays.outcome, delays.verdict, summary: summary, caveats: caveats, wording)
-    document.append(nodeTable, of: delays.nodes.count, words)
+    DelayGroups(wording).append(delays, to: &document)
+    if !delays.nodes.isEmpty { document.parts.append(.table(nodeTable)) }
     if let chart = DelayChart(delays, wording) { document.parts.append(.chart(chart.lines)) }
-    let rows = worst(limit: wording.questionRowLimit)
-    document.append(delayWording.table(rows), of: delays.never.count + delays.late.count, words)
     let figures =
-      rows.filter(\.hasArrived).map(\.bounds)
+      delays.late.map(\.bounds)
       + delays.nodes.flatMap {
         [$0.percentile(50), $0.percentile(99), $0.slowest].compactMap(\.self)
       }

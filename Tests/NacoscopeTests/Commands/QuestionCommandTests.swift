@@ -44,9 +44,9 @@ struct QuestionCommandTests {
 
   @Test("text has the worst rows, and all of them with --all")
   func allRows() throws {
-    let words = ["sync", Self.healthy, "--over", "100ms"]
-    #expect(try ToolRunner.run(words).out.contains("--all lists them"))
-    #expect(try !ToolRunner.run(words + ["--all"]).out.contains("--all lists them"))
+    let words = ["sync", Fixture("rolling-deploy").directory.path, "--over", "100ms"]
+    #expect(try ToolRunner.run(words).out.contains("which --all lists"))
+    #expect(try !ToolRunner.run(words + ["--all"]).out.contains("which --all lists"))
   }
 
   @Test("a node as WHAT selects the delays on it, wherever the change was made")

@@ -36,9 +36,12 @@ struct QuestionFlagTests {
   @Test("the short answer names heartbeats after an offline, with their effect")
   func heartbeatLine() throws {
     #expect(
-      try text([Self.beating, "--brief"]).contains(/sent 1 heartbeat after its deletion: came back/)
+      try text([Self.beating, "--brief"]).contains(
+        /heartbeat at 06:34:32 undid the deletion .* until 06:34:52/)
     )
-    #expect(try json([Self.healthy, "--brief"])["heartbeats"]?.string?.contains("normal") == true)
+    #expect(
+      try json([Self.healthy, "--brief"])["heartbeats"]?.string?.contains("without an effect")
+        == true)
     #expect(try json([Self.lost, "--brief"])["heartbeats"] == nil)
   }
 
@@ -53,7 +56,8 @@ struct QuestionFlagTests {
   func chapter() throws {
     #expect(
       try text([Self.late, "--format", "md"]).contains(/Sync was late.*: \| Delay \|.* node3 \|/))
-    #expect(try text([Self.beating, "--format", "md"]).contains(/\| Beats \|.* came back after/))
+    #expect(
+      try text([Self.beating, "--format", "md"]).contains(/\| What followed \|.* brought it back/))
   }
 
   @Test("follow --over prints a late change once, and counts the lines beyond its limit")

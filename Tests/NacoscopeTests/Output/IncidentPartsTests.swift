@@ -58,7 +58,7 @@ struct IncidentPartsTests {
     "offline-one-node-behind": [
       "cut-0 stopped or offline, but listed 10.0.4.1:8080 (1 of 1) node3 57 s 10.77.0.104",
       "only from the Raft leader",
-      "Ruled out: the 14 heartbeats",
+      "Ruled out: the 23 heartbeats",
       "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
       "07:13:54 node3 lists 10.0.4.1:8080 again, without its offline state",
       "Find out whether the network of node3 failed or its host was overloaded",

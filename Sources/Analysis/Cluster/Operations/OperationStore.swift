@@ -51,12 +51,16 @@ package final class OperationStore {
   }
 
   /// The fields needed to collect an operation's heartbeats, without copying it; nil if no rule needs them.
-  package func watched(_ id: Int) -> (instance: InstanceID, from: Instant, closedAt: Instant?)? {
-    guard !self[id].instance.isNone, self[id].kind != .register, let span = times[position(id)]
-    else {
-      return nil
+  ///
+  /// For an accepted click that names no instance, these are the ones that it may have taken offline.
+  package func watched(_ id: Int) -> (instances: [InstanceID], from: Instant, closedAt: Instant?)? {
+    guard self[id].kind != .register, let span = times[position(id)] else { return nil }
+    guard self[id].instance.isNone else {
+      return ([self[id].instance], span.from, self[id].closedAt)
     }
-    return (self[id].instance, span.from, self[id].closedAt)
+    guard self[id].kind == .write, self[id].status < 400 else { return nil }
+    let named = self[id].candidates.filter { $0.kind == .offline && !$0.instance.isNone }
+    return named.isEmpty ? nil : (named.map(\.instance).distinct, span.from, nil)
   }
 
   /// Ids of the operations on `service` that are still needed.

@@ -6,7 +6,7 @@ package struct Publication {
     let service: ServiceID
     let host: NameID
 
-    package init(_ service: ServiceID, host: NameID) {
+    init(_ service: ServiceID, host: NameID) {
       self.service = service
       self.host = host
     }
@@ -19,6 +19,33 @@ package struct Publication {
 }
 
 extension ClusterState {
+  /// The publication of a service from a host at a time, lasting on through the reconnects of its client.
+  package func publication(
+    of service: ServiceID, from host: NameID, at time: Instant,
+    among all: [Publication.Key: [Publication]]
+  ) -> Publication? {
+    let own = all[Publication.Key(service, host: host), default: []]
+    let ofAnyService = all[Publication.Key(.none, host: host), default: []]
+    guard
+      var open = (ofAnyService + own).last(where: {
+        $0.from <= time && time < $0.to ?? .distantFuture
+      })
+    else { return nil }
+    for next in own where next.from > time {
+      let gapMs = next.from - (open.to ?? next.from)
+      // No process starts as quickly as a client reconnects.
+      let isPrompt = open.to != nil && abs(gapMs) <= NacosTiming.clientReconnect
+      if isPrompt || isReconnect(next.client) && gapMs <= Tolerance.reconnectAfterLoss {
+        open.to = next.to
+      }
+    }
+    return open
+  }
+
+  /// True if a node logged a change of the instance as one that sends heartbeats.
+  package func isRegisteredOverHTTP(_ instance: InstanceID) -> Bool {
+    !instance.isNone && registrations.has(.address(names.address(instance)))
+  }
   /// The publications of the gRPC connections, oldest first, by their service and host.
   package var publications: [Publication.Key: [Publication]] {
     var all: [Publication.Key: [Publication]] = [:]
