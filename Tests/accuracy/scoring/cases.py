@@ -1,14 +1,19 @@
 """Runs named cases that mostly wait, several at a time."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
-from .suite import Options, Result, percent
+from .suite import Context, Options, Result, percent
 from .tool import ToolError
 
 # Raises `Failure` if the answer is wrong.
 Case = Callable[[], None]
+# Yields the problems that it finds; it may write to the given directory.
+Check = Callable[[Context, Path], Iterator[str]]
 SHOWN_CHARACTERS = 600
 
 
@@ -45,3 +50,13 @@ def score(cases: Mapping[str, Case], options: Options, threads: int) -> Result:
         failures = [line for line in pool.map(lambda n: _failure(n, cases[n]), names) if line]
     passed = percent(len(names) - len(failures), len(names))
     return Result({"passed": passed, "cases": len(names)}, failures)
+
+
+def _run(context: Context, check: Check) -> None:
+    with TemporaryDirectory(prefix="nacoscope-case-") as directory:
+        problems = list(check(context, Path(directory)))
+    require(not problems, "\n    ".join(problems))
+
+
+def score_checks(checks: Mapping[str, Check], context: Context, options: Options) -> Result:
+    return score({name: partial(_run, context, check) for name, check in checks.items()}, options, context.jobs)

@@ -3,7 +3,7 @@
 from . import (
     agreement, all_clear, api, deliveries, episodes, failed_calls, field, first_screen, generated, guesses,
     habits, harm, kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state,
-    questions, releases, replay, report, same_answer, short_answer, stepped_replay, traps,
+    questions, releases, replay, report, same_answer, short_answer, stepped_replay, tables, traps,
     unhealthy, unread, without,
 )
 from .api import followed
@@ -35,6 +35,7 @@ SCORERS: dict[str, Scorer] = {
     "all-clear": all_clear.score,
     "unread": unread.score,
     "deliveries": deliveries.score,
+    "tables": tables.score,
     "habits": habits.score,
     "releases": releases.score,
     "release-answers": answers.score,

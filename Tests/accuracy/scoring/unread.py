@@ -7,11 +7,9 @@ import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime, time
-from functools import partial
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from . import cases, tool, verdicts
 from .laws.claims import THREE_LOGS, additions
@@ -21,7 +19,6 @@ from .same_answer.editing import read_records, write_records, written_at
 from .suite import Context, Options, Result
 from .verdicts import Answer, ask
 
-Case = Callable[[Context, Path], Iterator[str]]
 
 ANY_STATUS, NOT_AN_ERROR = (0, 1, 2), (0, 1)
 TABLES = ("sync", "heartbeats")
@@ -200,7 +197,7 @@ def tables_point_to_the_answer(context: Context, directory: Path) -> Iterator[st
         yield from _judge(answer, ANY_STATUS, says=[r"\banalyze\b"])
 
 
-CASES: list[Case] = [
+CASES: list[cases.Check] = [
     member_not_read,
     node_logs_end_early,
     access_log_ends_early,
@@ -215,12 +212,5 @@ CASES: list[Case] = [
 ]
 
 
-def _run(context: Context, case: Case) -> None:
-    with TemporaryDirectory(prefix="nacoscope-unread-") as directory:
-        problems = list(case(context, Path(directory)))
-    cases.require(not problems, "\n    ".join(problems))
-
-
 def score(context: Context, options: Options) -> Result:
-    named = {case.__name__: partial(_run, context, case) for case in CASES}
-    return cases.score(named, options, context.jobs)
+    return cases.score_checks({case.__name__: case for case in CASES}, context, options)
