@@ -65,6 +65,8 @@ protocol EpisodeDetector: Detector {
 }
 
 extension EpisodeDetector {
+  var isIdle: Bool { episodes.open.isEmpty }
+
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) { body(&episodes.capacity) }
   mutating func forget(_ retention: Retention) { episodes.forget(retention) }
 }

@@ -59,8 +59,6 @@ struct IgnoredListRules: EpisodeDetector {
     }
   }
 
-  var isIdle: Bool { episodes.open.isEmpty }
-
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     if !episodes.open.isEmpty { finish(clusterState) }
   }

@@ -22,8 +22,6 @@ struct SnapshotRules: EpisodeDetector {
       clusterState.names.text(event.client) + " " + clusterState.names.serviceName(event.service))
   }
 
-  var isIdle: Bool { episodes.open.isEmpty }
-
   /// Ends a loss when the client registers again or disconnects, since it registers everything on a new connection.
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for key in episodes.open.keys

@@ -143,15 +143,11 @@ struct MemberRules: EpisodeDetector {
   private mutating func failed(
     _ pair: NodeAndPeer, _ event: Event, isNoise: Bool, update: (inout MemberLoss) -> Void
   ) {
-    let count: Int64 = isNoise ? 0 : 1
-    let isOpen = episodes.append(Citation(event), to: pair) { loss, _ in
-      loss.failureCount += count
-      update(&loss)
+    episodes.extend(pair, Citation(event), or: MemberLoss())
+    episodes.open.update(pair) { entry in
+      if !isNoise { entry.note.failureCount += 1 }
+      update(&entry.note)
     }
-    if isOpen { return }
-    var loss = MemberLoss(failureCount: count)
-    update(&loss)
-    episodes.begin(pair, Citation(event), loss)
   }
 
   private mutating func close(_ pair: NodeAndPeer, _ lost: MemberLoss) {
@@ -162,8 +158,6 @@ struct MemberRules: EpisodeDetector {
   private func isReportable(_ lost: MemberLoss) -> Bool {
     lost.wasDroppedFromList || lost.failureCount >= minCount
   }
-
-  var isIdle: Bool { episodes.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     let maxGapMs = maxGapMs + clusterState.tolerance(at: second).extraDetection

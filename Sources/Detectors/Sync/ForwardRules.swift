@@ -96,8 +96,6 @@ struct ForwardRules: EpisodeDetector {
     }
   }
 
-  var isIdle: Bool { episodes.open.isEmpty }
-
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     episodes.closeSilent(at: second, maxGapMs: Self.maxGapMs, isHealthy: true)
   }

@@ -59,8 +59,6 @@ struct OwnerRules: EpisodeDetector {
     }
   }
 
-  var isIdle: Bool { episodes.open.isEmpty }
-
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for (key, episode, claim) in episodes.open.values
     where episode.healedAt == nil && !claim.peer.isNone && second - episode.last >= agreed {

@@ -35,8 +35,6 @@ struct VerifyRules: EpisodeDetector {
     }
   }
 
-  var isIdle: Bool { episodes.open.isEmpty }
-
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     episodes.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
   }
