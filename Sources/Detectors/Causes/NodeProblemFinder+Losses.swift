@@ -103,7 +103,7 @@ extension NodeProblemFinder {
     if signs[.lacksLeader] == false { signs[.lacksMajority] = nil }
     // A member whose logs are missing may be on either side.
     if cluster.unreadMemberCount(at: one.began) > 0 { one.verdict = min(one.verdict, .likely) }
-    one.port = syncPort(of: one.nodes[0])
+    one.port = port(.sync, of: one.nodes[0])
     return concluded(one, from: signs, likeliest: .split)
   }
 
@@ -129,7 +129,7 @@ extension NodeProblemFinder {
       Set(others.map(\.detail)).count == 1
       && one.nodes.contains { $0 != others[0].from && cluster.nodeNames.addresses(of: $0).isEmpty }
     if !mayBeSameLink, let node = others.first?.from, others.allSatisfy({ $0.from == node }) {
-      (one.nodes, one.verdict, one.port) = ([node], .likely, syncPort(of: node))
+      (one.nodes, one.verdict, one.port) = ([node], .likely, port(.sync, of: node))
       one.evidence += others.flatMap(\.evidence)
       var signs = ownSigns(in: one)
       (signs[.isMissed], signs[.isAbsent]) = (true, false)
@@ -202,7 +202,7 @@ extension NodeProblemFinder {
       }
     }
     if signs[.isAbsent] == false { observeDirections(of: node, group, &signs, &one) }
-    one.port = syncPort(of: node)
+    one.port = port(.sync, of: node)
     let likeliest: NodeCause =
       signs[.isAbsent] == true ? .pause : signs[.isOneWay] == true ? .oneWay : .cut
     if signs[.isAbsent] == true || isUnobserved { hidden = [] }
@@ -290,7 +290,7 @@ extension NodeProblemFinder {
     var one = NodeProblem(of: [node], .likely, over: losses)
     (one.peers, one.port) = (peers.sorted(), Int(first.measured[.port] ?? 0))
     if lacksLeader(node, during: one) == false {
-      one.port = syncPort(of: node)
+      one.port = port(.sync, of: node)
       one = concluded(one, from: [.isMissed: true, .isAbsent: false, .lacksLeader: false])
     } else {
       (one.kind, one.cause) = (.unreachable, NodeProblem.Kind.unreachable.usualCause)
@@ -361,8 +361,8 @@ extension NodeProblemFinder {
       .isComplete
   }
 
-  private func syncPort(of node: NodeID) -> Int {
-    MemberPort.sync.number(of: cluster.nodeNames.addresses(of: node).first)
+  func port(_ kind: MemberPort, of node: NodeID) -> Int {
+    kind.number(of: cluster.nodeNames.addresses(of: node).first)
   }
 
   func makeProblem(of nodes: [NodeID], _ losses: [Finding]) -> NodeProblem {

@@ -139,8 +139,7 @@ extension NodeProblemFinder {
         kind: .unidentified, nodes: nodes.sorted(), began: first.began, ended: end ?? now,
         isOver: end != nil, verdict: .proved, evidence: group.flatMap { [$0.doubt, $0.fall] })
       one.count = count
-      one.port = MemberPort.clients.number(
-        of: cluster.nodeNames.addresses(of: first.doubt.node).first)
+      one.port = port(.clients, of: first.doubt.node)
       append(concluded(one, from: [.losesClients: true]))
     }
   }
@@ -168,8 +167,7 @@ extension NodeProblemFinder {
         kind: .unidentified, nodes: nodes, began: silence.lowerBound, ended: loss.firstReturn.at,
         isOver: true, verdict: .likely, evidence: [loss.firstDrop, loss.lastDrop, loss.firstReturn])
       one.count = loss.hostCount
-      one.port = MemberPort.clients.number(
-        of: cluster.nodeNames.addresses(of: loss.firstDrop.node).first)
+      one.port = port(.clients, of: loss.firstDrop.node)
       append(concluded(one, from: [.losesClients: true]))
     }
   }

@@ -37,6 +37,14 @@ struct MemberHistory: Sendable {
     periods.last { $0.from <= moment } ?? periods[0]
   }
 
+  /// The end of the last period that satisfies a predicate; nil if there is none, or it still lasts.
+  func endOfLastPeriod(where isWanted: (Period) -> Bool) -> Instant? {
+    guard let last = periods.lastIndex(where: isWanted), last + 1 < periods.count else {
+      return nil
+    }
+    return periods[last + 1].from
+  }
+
   /// Sets the list that a node had when its logs began; call it before any event.
   mutating func seed(_ node: NodeID, members: [String]) {
     lists[Int(node.rawValue)].members = MemberList.addressSet(members)
@@ -156,11 +164,7 @@ extension ClusterState {
 
   /// The time at which a server was removed from the members; nil unless it has been one, and is none now.
   package func departure(of node: NodeID) -> Instant? {
-    let periods = membership.history.periods
-    guard let last = periods.lastIndex(where: { !$0.absentNodes.contains(node) }),
-      last + 1 < periods.count
-    else { return nil }
-    return periods[last + 1].from
+    membership.history.endOfLastPeriod { !$0.absentNodes.contains(node) }
   }
 
   /// The first time within a period at which a server was removed from the members, even if it came back.
@@ -184,10 +188,7 @@ extension ClusterState {
 
   /// The time until which these were the members; nil if they are now, or never were.
   package func end(ofMembers members: Set<String>) -> Instant? {
-    let periods = membership.history.periods
-    guard let last = periods.lastIndex(where: { $0.members == members }), last + 1 < periods.count
-    else { return nil }
-    return periods[last + 1].from
+    membership.history.endOfLastPeriod { $0.members == members }
   }
 
   /// Applies an event that may show the members.
