@@ -191,12 +191,10 @@ package struct RecentEvents: Sendable {
       republished = republished.filter { $0.value >= limit }
     }
     // Only unidentified writes need these, and their first check comes after a few seconds.
+    let cutoff = limit + Self.memoryMs - Self.shortMemoryMs
     unexplainedLists.drop(
-      before: unexplainedLists.firstIndex { $0.at >= limit + Self.memoryMs - Self.shortMemoryMs }
-        ?? unexplainedLists.end)
-    lostForwards.drop(
-      before: lostForwards.firstIndex { $0.at >= limit + Self.memoryMs - Self.shortMemoryMs }
-        ?? lostForwards.end)
+      before: unexplainedLists.firstIndex { $0.at >= cutoff } ?? unexplainedLists.end)
+    lostForwards.drop(before: lostForwards.firstIndex { $0.at >= cutoff } ?? lostForwards.end)
   }
 
   private static func cut<T>(_ rows: inout [T], _ old: (T) -> Bool) {

@@ -82,12 +82,10 @@ struct ClockOffsetSolver: Sendable {
   /// Ties go to the lowest id. Returns nil if there are no edges.
   /// - Complexity: O(nodes²)
   func reference() -> Int? {
-    var best: [Int] = []
-    for node in 0..<slots {
-      let group = (0..<slots).filter { $0 == node || connected(node, $0) }
-      if group.count > best.count { best = group }
+    let groups = (0..<slots).map { node in
+      (0..<slots).filter { $0 == node || connected(node, $0) }
     }
-    guard best.count > 1 else { return nil }
+    guard let best = groups.max(by: { $0.count < $1.count }), best.count > 1 else { return nil }
     let anchor = best[0]
     // Twice the midpoint of each node's bounds relative to the first node, to avoid fractions.
     let offsets = best.map { node in

@@ -187,14 +187,11 @@ package struct NodeAddressMap: Sendable {
   mutating func called(_ node: NodeID, by name: NameID) {
     let slot = Int(node.rawValue)
     guard slot < members.count, !claimed[slot], let host = address(of: name)?.host else { return }
-    var changed = false
-    for i in members[slot].indices where members[slot][i].address.host == host {
-      // The caller's address cannot distinguish several members on one host.
-      guard members[slot].count(where: { $0.address.host == host }) == 1 else { return }
-      if !members[slot][i].hasCalled { changed = true }
-      members[slot][i].hasCalled = true
-    }
-    guard changed else { return }
+    // The caller's address cannot distinguish several members on one host.
+    guard let caller = members[slot].firstIndex(where: { $0.address.host == host }),
+      !members[slot][caller].hasCalled, members[slot].count(where: { $0.address.host == host }) == 1
+    else { return }
+    members[slot][caller].hasCalled = true
     let silent = members[slot].filter { !$0.hasCalled }
     guard silent.count == 1, members[slot].count > 1 else { return }
     claim(node, silent[0].address)

@@ -219,13 +219,10 @@ extension Timeline {
 
   private mutating func decide(at moment: Int64, reached: Int64) {
     decidedAt = moment
-    var settledNow: [Int] = []
-    for node in firstSeen.indices {
-      if let at = settles(node), at <= moment {
-        isSettled[node] = true
-        settledNow.append(node)
-      }
+    let settledNow = firstSeen.indices.filter { node in
+      settles(node).map { $0 <= moment } ?? false
     }
+    for node in settledNow { isSettled[node] = true }
     guard let begin = nextPiece else {
       // A node with a fast clock appears later. Wait for all nodes, but no longer than `options.hold`.
       let isPatient = earliestSeen.map { moment < $0 + options.hold } ?? true

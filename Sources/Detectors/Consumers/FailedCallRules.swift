@@ -174,11 +174,8 @@ package struct FailedCallRules: Detector {
       calls.othersFailed = false
     }
     let listing = outage.listings.count == 1 ? outage.listings.first : nil
-    var evidence = [outage.calls.first]
-    for case let line? in [listing?.removals.first?.line, listing?.dropped, outage.calls.last]
-    where !evidence.contains(line) {
-      evidence.append(line)
-    }
+    let later: [Citation?] = [listing?.removals.first?.line, listing?.dropped, outage.calls.last]
+    let evidence = ([outage.calls.first] + later.compactMap(\.self)).distinct
     // The key is part of the id, which must not change when the instance becomes known.
     var finding = Finding(
       rule: .failedCalls, severity: .warning, verdict: .proved,

@@ -344,15 +344,11 @@ package struct OperationRules: Detector {
     }.map(\.node)
     guard !nodes.isEmpty else { return [] }
     let (from, to) = (facts.span.from - Tolerance.raftNotice, facts.end)
-    var latest: [Citation] = []
-    for vote in clusterState.recent.preVotes.reversed()
-    where vote.at >= from && vote.at <= to && nodes.contains(vote.node)
-      && clusterState.names.text(vote.group) == group.rawValue
-    {
-      latest.insert(vote.citation, at: 0)
-      if latest.count == 3 { break }
+    let votes = clusterState.recent.preVotes.filter { vote in
+      vote.at >= from && vote.at <= to && nodes.contains(vote.node)
+        && clusterState.names.text(vote.group) == group.rawValue
     }
-    return latest
+    return votes.suffix(3).map(\.citation)
   }
 
   /// Reads of the service's console page that a node answered after the operation but before it showed the change.

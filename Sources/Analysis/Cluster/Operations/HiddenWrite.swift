@@ -139,13 +139,10 @@ struct HiddenWrite {
   private func changes(in due: ClosedRange<Instant>) -> [ListSizeChange] {
     // Consider only services with a matching permission check, if there are any.
     let checked = permissionChecks().map(\.service)
-    var services: [ServiceID] = []
-    for row in cluster.recent.unexplainedLists where due.contains(row.at) {
-      if !services.contains(row.service), checked.isEmpty || checked.contains(row.service),
-        operation.suspects?.contains(row.service) ?? true
-      {
-        services.append(row.service)
-      }
+    let lists = cluster.recent.unexplainedLists.filter { due.contains($0.at) }
+    let services = lists.map(\.service).distinct.filter { service in
+      (checked.isEmpty || checked.contains(service))
+        && (operation.suspects?.contains(service) ?? true)
     }
     return services.compactMap { service in
       changed(

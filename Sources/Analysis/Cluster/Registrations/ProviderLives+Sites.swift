@@ -98,8 +98,6 @@ extension ProviderLives {
   private func sites(
     of entries: [RegistrationLog.Entry], where isSelected: (RegistrationLog.Entry) -> Bool
   ) -> [Site] {
-    var sites: [Site] = []
-    for entry in entries where isSelected(entry) { sites.append(site(of: entry.holder)) }
-    return sites.distinct
+    entries.compactMap { isSelected($0) ? site(of: $0.holder) : nil }.distinct
   }
 }

@@ -370,11 +370,8 @@ package struct ServiceViews {
     for offset in 0..<(found.count - heldCount) / 2 {
       found.swapAt(heldCount + offset, found.count - 1 - offset)
     }
-    var isOrdered = true
-    for i in found.indices.dropFirst(max(1, heldCount)) where found[i - 1].at > found[i].at {
-      isOrdered = false
-    }
-    if isOrdered { return found }
+    let unchecked = found.indices.dropFirst(max(1, heldCount))
+    if unchecked.allSatisfy({ found[$0 - 1].at <= found[$0].at }) { return found }
     let order = found.indices.sorted { (found[$0].at, $0) < (found[$1].at, $1) }
     return order.map { found[$0] }
   }
