@@ -121,9 +121,7 @@ package struct ExplainRun {
         guard found == nil,
           let wanted = lines.first(where: { stream.files[0].originalLine($0) == line })
         else { continue }
-        found = (
-          first, wanted, Array(batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
-        )
+        found = (first, wanted, Array(batch.buffer[record.bytes.indices]))
       }
       return found == nil
     }

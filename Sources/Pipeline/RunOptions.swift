@@ -175,7 +175,7 @@ extension RunOptions {
     where lines.count < maxBytes {
       RawRecordReader.read(stream) { batch in
         for record in batch.records {
-          lines += batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)]
+          lines += batch.buffer[record.bytes.indices]
         }
         return lines.count < maxBytes
       }

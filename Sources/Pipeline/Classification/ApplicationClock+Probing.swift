@@ -27,7 +27,7 @@ extension ApplicationClock {
           if writtenZone == nil, line.zoneMinutes != Record.noZone {
             writtenZone = line.zoneMinutes
           }
-          let message = batch.buffer[Int(line.message.start)..<Int(line.message.end)]
+          let message = batch.buffer[line.message.indices]
           guard let groups = Self.connection.groups(of: message) ?? Self.push.groups(of: message),
             let server = groups[1], let epoch = groups[2].flatMap({ Int64($0) })
           else { continue }

@@ -68,7 +68,7 @@ struct ClassifiedLog {
   func read(_ body: (Record, UInt64) -> Bool) {
     RawRecordReader.read(stream, readSize: 32 * 1024) { batch in
       for record in batch.records where record.timestamp != Record.noTimestamp {
-        let text = Int(record.message.start)..<Int(record.message.end)
+        let text = record.message.indices
         let hash = PackedBytes.hash(batch.buffer.span.extracting(text)) ^ record.timestamp.magnitude
         guard body(record, hash) else { return false }
       }
@@ -81,9 +81,7 @@ struct ClassifiedLog {
     var read = 0
     RawRecordReader.read(stream, readSize: 32 * 1024) { batch in
       for record in batch.records {
-        guard body(batch.buffer[Int(record.message.start)..<Int(record.message.end)]) else {
-          return false
-        }
+        guard body(batch.buffer[record.message.indices]) else { return false }
         read += Int(record.ref.length)
       }
       return read < reach

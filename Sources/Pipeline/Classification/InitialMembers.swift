@@ -75,7 +75,7 @@ struct InitialMembers {
         for record in batch.records where record.timestamp != Record.noTimestamp {
           guard record.timestamp <= end else { return false }
           read += Int(record.ref.length)
-          let line = batch.buffer[Int(record.message.start)..<Int(record.message.end)]
+          let line = batch.buffer[record.message.indices]
           guard record.timestamp >= begin, ByteSearch.find(text, in: line.span) != nil else {
             continue
           }

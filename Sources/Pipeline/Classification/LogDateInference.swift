@@ -115,7 +115,7 @@ enum LogDateInference {
         let time = record.timestamp % CivilCalendar.day
         let midnight = record.timestamp - time
         log.written[midnight, default: []].insert(time / 1_000)
-        let message = batch.buffer[Int(record.message.start)..<Int(record.message.end)]
+        let message = batch.buffer[record.message.indices]
         if SyntheticTime.holds(midnight), let day = day(in: message, at: time) {
           inferred.insert(day - (midnight - SyntheticTime.day))
         }

@@ -26,8 +26,8 @@ struct DamageCheck {
   /// Checks a batch; `unmatched` has the indices of the records that no pattern matched.
   mutating func observe(_ batch: borrowing RecordBatch, unmatched: Set<Int32>, of kind: LogKind) {
     for (index, record) in batch.records.enumerated() {
-      let text = batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)]
-      let message = batch.buffer[Int(record.message.start)..<Int(record.message.end)]
+      let text = batch.buffer[record.bytes.indices]
+      let message = batch.buffer[record.message.indices]
       let rest = text[message.endIndex...]
       let isDated = record.timestamp != Record.noTimestamp && !SyntheticTime.holds(record.timestamp)
       let isUnknown = !isDated || unmatched.contains(Int32(index))

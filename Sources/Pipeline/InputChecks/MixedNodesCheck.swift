@@ -55,9 +55,7 @@ struct MixedNodesCheck {
     let buffer = batch.buffer.span
     for record in batch.records
     where record.timestamp != Record.noTimestamp && !SyntheticTime.isOrder(record.timestamp) {
-      observe(
-        buffer.extracting(Int(record.message.start)..<Int(record.message.end)), at: record.timestamp
-      )
+      observe(buffer.extracting(record.message.indices), at: record.timestamp)
       if kind != .alipayJraft { remainingRecords -= 1 }
       if isMixed || remainingRecords == 0 { return }
     }

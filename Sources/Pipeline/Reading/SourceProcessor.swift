@@ -117,10 +117,7 @@ final class SourceProcessor {
     for index in tally.unmatchedInBatch {
       let record = batch.records[Int(index)]
       unmatchedBytes += Int64(record.ref.length)
-      shapes.add(
-        kind: kind,
-        line: text.extracting(Int(record.message.start)..<Int(record.message.end)),
-        ref: record.ref)
+      shapes.add(kind: kind, line: text.extracting(record.message.indices), ref: record.ref)
     }
   }
 }

@@ -89,8 +89,7 @@ final class SourceReader: @unchecked Sendable {
       framer.coverage.total.records > SourceReader.sampledRecords,
       let message = scanner.skippableMessage(scanned.batch, scanned.found)
     {
-      framer.skippableMessage.replaceSubrange(
-        0..., with: scanned.batch.buffer[Int(message.start)..<Int(message.end)])
+      framer.skippableMessage.replaceSubrange(0..., with: scanned.batch.buffer[message.indices])
     }
     scanned.kind = kind
     scanned.isLast = isOver

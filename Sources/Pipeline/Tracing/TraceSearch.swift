@@ -57,7 +57,7 @@ struct TraceSearch {
           let file = stream.files[Int(record.ref.file)]
           row.evidence = "\(file.shown):\(file.originalLine(record.ref.line))"
           if let place = row.evidence, listedLocations.contains(place) { continue }
-          let bytes = unsafe buffer[Int(record.bytes.start)..<Int(record.bytes.end)]
+          let bytes = unsafe buffer[record.bytes.indices]
           let kind = TraceSearch.kind(row.setText(unsafe Array(bytes)))
           if record.timestamp != Record.noTimestamp, var run = runs[kind],
             record.timestamp - run.last <= TraceSearch.maxGapMs

@@ -59,8 +59,7 @@ package struct TraceSubject: Sendable {
     if let moment {
       return record.timestamp != Record.noTimestamp && moment.holds(record.timestamp)
     }
-    let bytes = unsafe UnsafeRawBufferPointer(
-      rebasing: buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
+    let bytes = unsafe UnsafeRawBufferPointer(rebasing: buffer[record.bytes.indices])
     return unsafe word.isIn(bytes) || address?.isIn(bytes) == true
   }
 

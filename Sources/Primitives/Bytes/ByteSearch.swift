@@ -225,6 +225,8 @@ public struct ByteRange: Hashable, Sendable, BitwiseCopyable {
   public var count: Int { Int(end &- start) }
   /// Whether the range contains no bytes.
   public var isEmpty: Bool { end <= start }
+  /// The offsets as a range, for slicing a buffer.
+  @inlinable public var indices: Range<Int> { Int(start)..<Int(end) }
 }
 
 /// ASCII character classes.
