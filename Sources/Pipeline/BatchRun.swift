@@ -263,7 +263,7 @@ package struct BatchRun {
   private func secondPass() -> BatchRun? {
     guard firstPass == nil, analyzer.eventLog == nil, onDisk > 0,
       sources.allSatisfy(\.run.isOver),
-      let shown = FirstPassResult(sources, analyzer, nodeNames: nodeNames)
+      let shown = FirstPassResult(sources, analyzer)
     else { return nil }
     var probe = LogKindProbe(patterns.patterns)
     let again = BatchRun(

@@ -85,13 +85,12 @@ struct CitedRecordSearch {
 
   /// Returns a hash of the line's timestamp, or of its first bytes if it has none.
   private static func fingerprint(_ line: ArraySlice<UInt8>) -> UInt64 {
-    func isDigit(_ byte: UInt8?) -> Bool { byte?.isDigit ?? false }
     var part = line.prefix(16).prefix { $0 != 0x0A }
-    if line.count >= 23, isDigit(line.first), line.dropFirst(4).first == UInt8(ascii: "-") {
+    if line.count >= 23, line.first?.isDigit == true, line.dropFirst(4).first == UInt8(ascii: "-") {
       part = line.prefix(23)
     } else if let open = line.firstIndex(of: UInt8(ascii: "[")),
       let close = line[open...].prefix(42).firstIndex(of: UInt8(ascii: "]")),
-      isDigit(line[open...].dropFirst().first)
+      line[open...].dropFirst().first?.isDigit == true
     {
       part = line[(open + 1)..<close]
     }

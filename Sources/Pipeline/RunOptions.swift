@@ -202,7 +202,10 @@ extension RunOptions {
 
 extension RunOptions.TimeBound {
   /// Whether the bound is relative to the end of the logs.
-  package var isRelative: Bool { if case .beforeEnd = self { true } else { false } }
+  package var isRelative: Bool { msBeforeEnd != nil }
+
+  /// Nil unless the bound is relative to the end of the logs.
+  var msBeforeEnd: Int64? { if case .beforeEnd(let length) = self { length } else { nil } }
 
   /// Converts a relative bound to an absolute one, given the end of the logs (UTC, ms).
   func settled(_ end: Int64) -> RunOptions.TimeBound {

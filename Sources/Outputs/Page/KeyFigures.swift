@@ -22,13 +22,9 @@ struct KeyFigures: SectionBuilder {
   private var figuresOfNacos: [(value: RichText, label: RichText)] {
     let incidents = wording.incidents
     var figures: [(value: RichText, label: RichText)] = []
-    let periods = incidents.compactMap(period(of:)).sorted(on: \.lowerBound, by: <)
-    var total: Int64 = 0
-    var end = Int64.min
-    for period in periods where period.upperBound > end {
-      total += period.upperBound - max(end, period.lowerBound)
-      end = period.upperBound
-    }
+    let periods: [Range<Instant>] = incidents.compactMap(period(of:))
+      .map { Instant($0.lowerBound)..<Instant($0.upperBound) }
+    let total: Int64 = PeriodSet(periods).ranges.reduce(0) { $0 + ($1.upperBound - $1.lowerBound) }
     if total >= 500 {
       let label: WordingPage =
         incidents.allSatisfy(\.isOver)

@@ -131,7 +131,6 @@ enum LogDateInference {
     known: #"(?|\[[^\]]*+\] ?[Ss]uccess to connect .*connectionId ?= ?(\d{13})_"#
       + #"|Send request fail, .*?Client-RequestTS=(\d{13})\b"#
       + #"|received push data: .*?lastRefTime\\":(\d{13})\b)"#)
-  private static let hour: Int64 = 3_600_000
   /// The maximum clock skew in ms, ignoring the time zone.
   ///
   /// A server with a larger skew may have the wrong date too.
@@ -140,9 +139,9 @@ enum LogDateInference {
   /// Returns the local date implied by an epoch time in a message, assuming a time zone between −10:00 and +14:00.
   private static func day(in message: ArraySlice<UInt8>, at time: Int64) -> Int64? {
     guard let moment = epoch.captures(in: message).first.flatMap({ Int64($0) }),
-      (moment - time + maxSkewMs) % (hour / 2) <= 2 * maxSkewMs
+      (moment - time + maxSkewMs) % (CivilCalendar.hour / 2) <= 2 * maxSkewMs
     else { return nil }
-    return (moment - time + 14 * hour) / CivilCalendar.day * CivilCalendar.day
+    return (moment - time + 14 * CivilCalendar.hour) / CivilCalendar.day * CivilCalendar.day
   }
 
   // MARK: inference from other logs

@@ -246,7 +246,7 @@ struct FirstPassResult {
   init() {}
 
   /// Collects the ordering problems of a finished pass, or returns nil if there are none.
-  init?(_ sources: [FileSource], _ conclusions: Analyzer, nodeNames: [String]) {
+  init?(_ sources: [FileSource], _ conclusions: Analyzer) {
     // Applications start and stop independently, so a step in one of their logs does not imply a clock change.
     let clusterState = conclusions.clusterState
     let sources =
@@ -258,7 +258,7 @@ struct FirstPassResult {
       guard
         let setting = FirstPassResult.setting(silence.since, silence.until, sources, conclusions)
       else { continue }
-      clockChanges[nodeNames[Int(silence.since.node.rawValue)]] = [setting]
+      clockChanges[conclusions.nodeNames[Int(silence.since.node.rawValue)]] = [setting]
     }
     if unorderedFiles.isEmpty, clockChanges.isEmpty { return nil }
   }
@@ -270,9 +270,7 @@ struct FirstPassResult {
     _ since: Citation, _ until: Citation, _ sources: [FileSource], _ conclusions: Analyzer
   ) -> ClockChange? {
     let (clusterState, timeline) = (conclusions.clusterState, conclusions.timeline)
-    func zone(_ node: NodeID) -> Int64 {
-      Int64(timeline.zones(of: node).last?.minutes ?? 0) * 60_000
-    }
+    let zone = conclusions.ahead(since.node)?.zone ?? 0
     func lastTimestamp(of node: NodeID) -> Int64? {
       sources.filter { $0.run.node == node }.compactMap { timeline.newest(of: $0.run.id) }.max()
     }
@@ -286,10 +284,10 @@ struct FirstPassResult {
     }
     guard let newest = lastTimestamp(of: since.node), let others = ends.max() else { return nil }
     let pause = until.written - since.written
-    let lead = newest - zone(since.node) - (since.written - since.at) - others.milliseconds
+    let lead = newest - zone - (since.written - since.at) - others.milliseconds
     guard lead > maxEndGapMs, abs(lead - pause) <= maxEndGapMs else { return nil }
     // The citation is of the first record in its second.
-    let last = since.written.milliseconds + zone(since.node) + 1_000
+    let last = since.written.milliseconds + zone + 1_000
     return ClockChange(twice: last...last, by: -(pause - 1_000))
   }
 }

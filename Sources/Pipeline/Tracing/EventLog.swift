@@ -113,12 +113,8 @@ package final class EventLog {
 
   // MARK: bounds relative to the end
 
-  private var sinceBeforeEnd: Int64? {
-    if case .beforeEnd(let length) = filter.since { length } else { nil }
-  }
-  private var untilBeforeEnd: Int64? {
-    if case .beforeEnd(let length) = filter.until { length } else { nil }
-  }
+  private var sinceBeforeEnd: Int64? { filter.since?.msBeforeEnd }
+  private var untilBeforeEnd: Int64? { filter.until?.msBeforeEnd }
   private var waits: Bool { sinceBeforeEnd != nil || untilBeforeEnd != nil }
 
   /// Writes or drops the held-back events whose selection no longer depends on when the logs end.

@@ -124,19 +124,17 @@ extension Facts.Evidence {
   package static func timestamp(_ text: String) -> String {
     // Timestamps are ASCII, so scan bytes: characters cost ten times as much.
     let start = text.utf8.prefix(23)
-    let isDated = isNumber(start.first) && start.dropFirst(4).first == UInt8(ascii: "-")
+    let isDated = start.first?.isDigit == true && start.dropFirst(4).first == UInt8(ascii: "-")
     if isDated, start.count == 23, !start.contains(0x0A) { return String(start) ?? "" }
     let rest = text.utf8.prefix { $0 != 0x0A }.drop { $0 != UInt8(ascii: "[") }.dropFirst()
     guard let close = rest.firstIndex(of: UInt8(ascii: "]")) else { return "" }
     let inside = rest[..<close]
     // Accept `23/Nov/2026:07:31:01 +0800`, but not other bracketed text such as `Basic x`.
-    guard isNumber(inside.first), inside.contains(UInt8(ascii: ":")), inside.count < 40,
+    guard inside.first?.isDigit == true, inside.contains(UInt8(ascii: ":")), inside.count < 40,
       let timestamp = String(inside)
     else { return "" }
     return timestamp
   }
-
-  private static func isNumber(_ byte: UInt8?) -> Bool { byte.map { $0 &- 0x30 < 10 } ?? false }
 }
 
 /// Loads the text of cited records.
