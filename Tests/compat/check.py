@@ -139,8 +139,8 @@ def shape_problems(kind: str, old: Any, new: Any) -> Iterator[str]:
     elif kind in ("json", "jsonl"):
         for path, types in old.items():
             if path not in new:
-                # Report only the outermost missing key.
-                if path.rsplit(".", 1)[0] in new:
+                # Report only the outermost missing key; a value that is null in this run has none.
+                if new.get(path.rsplit(".", 1)[0], ["null"]) != ["null"]:
                     yield f"key {path} is missing"
             elif not set(new[path]) & {*types, "null"}:
                 yield f"key {path} is {'/'.join(new[path])}, was {'/'.join(types)}"

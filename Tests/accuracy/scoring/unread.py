@@ -192,7 +192,7 @@ def harming_incident_leads(context: Context, directory: Path) -> Iterator[str]:
 
 def tables_point_to_the_answer(context: Context, directory: Path) -> Iterator[str]:
     """Each instance was listed wrongly, in a way that the table does not show."""
-    for command, ip in ("sync", "10.78.22.182"), ("heartbeats", "10.78.35.90"):
+    for command, ip in ("sync", "10.78.22.182"), ("heartbeats", "10.78.1.111"):
         answer = ask(context, command, context.capture(DEAD_NODE), "--about", ip)
         yield from _judge(answer, ANY_STATUS, says=[r"\banalyze\b"])
 
