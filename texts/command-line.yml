@@ -31,13 +31,13 @@ commands:
     says: {en: 'show which changes reached which node late, worst first', zh: '列出哪些变更延迟到达了哪个节点，最严重的在前'}
     details:
       en: |-
-        Measures how long each registration, offline, online and removal took to reach each node. Changes that never arrived come first. WHAT is a service, an IP, an ip:port or a node. Text and Markdown have the worst rows unless you add --all; CSV and JSON have all.
+        Measures how long each registration, offline, online and removal took to reach each node. Late changes are grouped by incident, the longest first. WHAT is a service, an IP, an ip:port or a node. Text and Markdown have the worst rows unless you add --all; CSV and JSON have all.
 
         Exit status: 1 if a change was late or never arrived, 2 if logs are missing or unreadable or nothing could be measured, else 0.
 
         {source}
       zh: |-
-        测量每次注册、下线、上线和注销到达各节点的耗时，始终未到达的变更排在最前。WHAT 是服务、IP、ip:port 或节点。文本和 Markdown 只列出最严重的几行，加上 --all 则全部列出；CSV 和 JSON 总是包含全部。
+        测量每次注册、下线、上线和注销到达各节点的耗时。延迟的变更按故障分组，最久的在前。WHAT 是服务、IP、ip:port 或节点。文本和 Markdown 只列出最严重的几行，加上 --all 则全部列出；CSV 和 JSON 总是包含全部。
 
         退出状态：有变更延迟或始终未到达时为 1，日志缺失、无法读取或没有可测量的变更时为 2，否则为 0。
 
@@ -50,13 +50,13 @@ commands:
     says: {en: 'show the heartbeats that followed an offline or removal, and their effect', zh: '列出下线或注销之后的心跳及其影响'}
     details:
       en: |-
-        Lists each offline or removal after which the client went on. Heartbeats count until the instance is put online or registers again; they are in the access logs. A gRPC client sends none, so its row says how long its connection stayed open. WHAT is a service, an IP, an ip:port or the node that got the request. Text and Markdown have the first rows unless you add --all; CSV and JSON have all.
+        Lists the offlines and removals after which the instance came back, stayed listed or still runs, and counts the others. Heartbeats count until the next request about the instance or its next process; they are in the access logs. A gRPC client sends none, so its row says how long its connection stayed open. WHAT is a service, an IP, an ip:port or the node that got the request. With WHAT or --all, text and Markdown list every offline; CSV and JSON have all.
 
         Exit status: 1 if an instance came back, 2 if logs are missing or unreadable, else 0.
 
         {source}
       zh: |-
-        列出之后客户端仍在运行的每次下线或注销。心跳记录在访问日志中，统计到实例重新上线或重新注册为止。gRPC 客户端不发送心跳，因此显示其连接保持了多久。WHAT 是服务、IP、ip:port 或收到请求的节点。文本和 Markdown 只列出前几行，加上 --all 则全部列出；CSV 和 JSON 总是包含全部。
+        列出之后实例重新出现、仍留在列表中或仍在运行的下线和注销，其余的只计数。心跳记录在访问日志中，统计到针对该实例的下一个请求或下一个进程为止。gRPC 客户端不发送心跳，因此显示其连接保持了多久。WHAT 是服务、IP、ip:port 或收到请求的节点。指定 WHAT 或加上 --all 时，文本和 Markdown 列出每一次下线；CSV 和 JSON 总是包含全部。
 
         退出状态：有实例重新出现时为 1，日志缺失或无法读取时为 2，否则为 0。
 

@@ -152,8 +152,17 @@ HeartbeatsAfterOffline.Effect:
 
 WordingBeats:
   cameBack:
-    en: 'The instance came back after {count} {count|offline or removal|offlines or removals}, while its client ran on.'
-    zh: '{count} 次下线或注销之后客户端仍在运行，且实例重新出现。'
+    en: 'The instance came back after {count} {count|offline or removal|offlines or removals}.'
+    zh: '{count} 次下线或注销之后，实例重新出现。'
+  keptListed:
+    en: 'The instance stayed listed on some node after {count} {count|offline or removal|offlines or removals}.'
+    zh: '{count} 次下线或注销之后，实例仍留在某个节点的列表中。'
+  stillRun: {en: '{count} {count|client still runs|clients still run} while offline.', zh: '{count} 个客户端已下线但仍在运行。'}
+  noSelectedRequest: {en: 'No offline or removal matches the filters.', zh: '没有符合筛选条件的下线或注销。'}
+  backAfterStop:
+    en: 'It was listed again after {time}, when it registered after a stop.'
+    zh: '它停止后重新注册，于 {time}后再次出现在列表中。'
+  listedOnAndOff: {en: 'It stayed listed on {nodes} for {time}, on and off.', zh: '在 {nodes} 的列表中断续残留了 {time}。'}
   followed:
     en: 'Heartbeats followed {count} {count|offline or removal|offlines or removals}.'
     zh: '{count} 次下线或注销之后仍有心跳。'

@@ -40,6 +40,15 @@ package struct HeartbeatsAfterOffline {
     package let connection: Connection?
   }
 
+  /// The nodes that listed an instance for too long, and the longest time.
+  package struct Listing: Sendable {
+    package var nodes: [InputText] = []
+    package var milliseconds: Int64 = 0
+    package var isOver = true
+    /// True if the time is the sum of several periods.
+    package var isInterrupted = false
+  }
+
   package struct Row: Sendable {
     package let operation: Facts.Operation
     /// Without an address if the logs name only the service.
@@ -47,15 +56,16 @@ package struct HeartbeatsAfterOffline {
     package let at: Int64
     /// Of several candidates, the most heartbeats and the shortest connection.
     package let heartbeats: Facts.SignsOfLife.Heartbeats?
-    /// A gRPC client sends no heartbeats. Nil unless the facts were built for this question.
+    /// A gRPC client sends no heartbeats.
+    ///
+    /// Nil unless the facts were built for this question.
     package let connection: Connection?
     package let candidates: [Candidate]
     package fileprivate(set) var effect = Effect.stayedOffline
     package fileprivate(set) var backAfterMs: Int64?
-    /// The nodes that listed the instance for too long, the longest time, and whether one still does.
-    package fileprivate(set) var listed: (nodes: [InputText], milliseconds: Int64, isOver: Bool) = (
-      [], 0, true
-    )
+    /// True if it came back only after the process that was told to go had stopped.
+    package fileprivate(set) var isBackAfterStop = false
+    package fileprivate(set) var listed = Listing()
 
     /// `write` for a click after which no list shows that it was an offline.
     package var kind: Facts.Operation.Kind {
@@ -85,7 +95,12 @@ package struct HeartbeatsAfterOffline {
     rows.filter { $0.connection != nil }.sorted(on: { $0.connection?.openMs ?? 0 }, by: >)
   }
 
-  package var returnCount: Int { rows.count { $0.effect == .cameBack && $0.ranOn } }
+  package var returnCount: Int { count(of: .cameBack) }
+
+  /// The rows with this effect whose client ran on.
+  package func count(of effects: Effect...) -> Int {
+    rows.count { effects.contains($0.effect) && $0.ranOn }
+  }
 
   /// Those of `requests` that belong to an incident, and the others of its time; none if it has no own.
   package func requests(in incident: Incident) -> [Row] {
@@ -199,25 +214,30 @@ extension HeartbeatsAfterOffline.Row {
     judge(context)
   }
 
-  /// Sets the effect. A return after the ten minutes for which a request is tracked shows only as a wrong listing.
+  /// Sets the effect.
+  ///
+  /// A return after the ten minutes for which a request is tracked shows only as a wrong listing.
   private mutating func judge(_ context: Context) {
     let deliveries = operation.deliveries
     let hasLostState = operation.signsOfLife?.mayHaveReturned == true
     let ranUntil = hasLostState ? .max : heartbeats?.last ?? at + (connection?.openMs ?? 0)
-    let stale = context.staleRows[operation.id, default: []].filter {
-      (at...max(ranUntil, at + context.lateMs)).contains($0.from)
-    }
+    let ranEnd = max(ranUntil, at + context.lateMs)
+    let next = context.requests.next(about: subject, after: at) ?? .max
+    let rows = context.staleRows[operation.id, default: []].filter { (at..<next).contains($0.from) }
+    let stale = rows.filter { $0.from <= ranEnd }
     let behind = deliveries.filter { $0.isCertain && $0.milliseconds > context.lateMs }
-    let lateReturn = stale.first { $0.mechanism == .cameBack }?.from
-    backAfterMs = (operation.signsOfLife?.returnedAt ?? lateReturn).map { max(0, $0 - at) }
+    let back = operation.signsOfLife?.returnedAt ?? rows.first { $0.mechanism == .cameBack }?.from
+    backAfterMs = back.map { max(0, $0 - at) }
+    isBackAfterStop = back.map { $0 - Tolerance.usualSync > ranEnd } == true
     let isUnapplied = deliveries.allSatisfy { [.notApplied, .notEvaluable].contains($0.state) }
     let refusing = deliveries.filter { isUnapplied && $0.state == .notApplied }
-    listed = (
-      Set((behind + refusing).map(\.node) + stale.map(\.node)).sorted(),
-      max(behind.longestMs, stale.byNode.map(\.milliseconds).max() ?? 0),
-      !behind.contains(where: \.isOngoing) && stale.allSatisfy(\.isOver)
+    let longest = stale.byNode.max { $0.milliseconds < $1.milliseconds }
+    listed = .init(
+      nodes: Set((behind + refusing).map(\.node) + stale.map(\.node)).sorted(),
+      milliseconds: max(behind.longestMs, longest?.milliseconds ?? 0),
+      isOver: !behind.contains(where: \.isOngoing) && stale.allSatisfy(\.isOver),
+      isInterrupted: longest.map { $0.rows.count > 1 && $0.milliseconds > behind.longestMs } == true
     )
-
     let isRunning = heartbeats?.goOn ?? connection?.isOpen ?? false
     effect =
       if kind == .write {

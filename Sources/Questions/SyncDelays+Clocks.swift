@@ -28,7 +28,9 @@ extension SyncDelays {
     return (count, nodes.sorted())
   }
 
-  /// How far the times of each node were moved. A clock that drifts looks like one with an offset, or with steps.
+  /// How far the times of each node were moved.
+  ///
+  /// A clock that drifts looks like one with an offset, or with steps.
   private var correctionsMs: [InputText: Int64] {
     var all: [InputText: Int64] = [:]
     for node in facts.nodes { all[node.id] = node.clock.map { Int64(abs($0.appliedMs)) } }

@@ -68,7 +68,9 @@ package final class SyncDelays {
     package var latest: Delay? { (arrived.suffix(1) + never).max { $0.at < $1.at } }
   }
 
-  /// The sorted bounds of delays. A percentile lies between the same rank of each.
+  /// The sorted bounds of delays.
+  ///
+  /// A percentile lies between the same rank of each.
   fileprivate struct Ranks {
     private let least: [Int64]
     private let most: [Int64]
@@ -161,7 +163,9 @@ package final class SyncDelays {
     return verdict.isFullyRead && unmeasuredNodes.isEmpty ? .clear : .incomplete
   }
 
-  /// `receiver` selects the delays on one node. `Diagnosis.about` cannot, because it keeps only the node's own requests.
+  /// Reads the delays on all nodes, or only those on `receiver`.
+  ///
+  /// `Diagnosis.about` cannot select these, because it keeps only the node's own requests.
   package init(_ diagnosis: Diagnosis, overMs: Int64? = nil, on receiver: InputText? = nil) {
     (self.diagnosis, self.receiver) = (diagnosis, receiver)
     thresholdMs =

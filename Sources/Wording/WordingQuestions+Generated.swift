@@ -138,7 +138,12 @@ extension HeartbeatsAfterOffline.Effect: MessageArgument {
 
 package struct WordingBeats: MessageArgument, Hashable {
   package let message: Message
-  package static func `cameBack`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The instance came back after {count} {count|offline or removal|offlines or removals}, while its client ran on.", "{count} 次下线或注销之后客户端仍在运行，且实例重新出现。"), ["count": count.message])) }
+  package static func `cameBack`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The instance came back after {count} {count|offline or removal|offlines or removals}.", "{count} 次下线或注销之后，实例重新出现。"), ["count": count.message])) }
+  package static func `keptListed`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The instance stayed listed on some node after {count} {count|offline or removal|offlines or removals}.", "{count} 次下线或注销之后，实例仍留在某个节点的列表中。"), ["count": count.message])) }
+  package static func `stillRun`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|client still runs|clients still run} while offline.", "{count} 个客户端已下线但仍在运行。"), ["count": count.message])) }
+  package static var `noSelectedRequest`: Self { Self(message: Message(generated: Bilingual("No offline or removal matches the filters.", "没有符合筛选条件的下线或注销。"))) }
+  package static func `backAfterStop`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It was listed again after {time}, when it registered after a stop.", "它停止后重新注册，于 {time}后再次出现在列表中。"), ["time": time.message])) }
+  package static func `listedOnAndOff`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It stayed listed on {nodes} for {time}, on and off.", "在 {nodes} 的列表中断续残留了 {time}。"), ["nodes": nodes.message, "time": time.message])) }
   package static func `followed`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Heartbeats followed {count} {count|offline or removal|offlines or removals}.", "{count} 次下线或注销之后仍有心跳。"), ["count": count.message])) }
   package static var `harmless`: Self { Self(message: Message(generated: Bilingual("They brought no instance back.", "没有实例因此重新出现。"))) }
   package static var `absent`: Self { Self(message: Message(generated: Bilingual("No heartbeat was found after an offline or removal.", "未发现下线或注销之后的心跳。"))) }

@@ -80,7 +80,9 @@ extension InstanceRecord {
       .0.lowerBound
   }
 
-  /// Reads a change from the tracks. A node lacks it only with the proof that a wrong listing needs.
+  /// Reads a change from the tracks.
+  ///
+  /// A node lacks it only with the proof that a wrong listing needs.
   private func deliveries(of change: Change, _ history: ClusterHistory) -> [Delivery] {
     var all = change.deliveries(in: tracksWithPauses, until: history.moment, history.cluster)
     for (index, delivery) in all.enumerated() where delivery.lackedMs > Tolerance.usualSync {

@@ -23,7 +23,7 @@ package struct HeartbeatTally: Sendable {
   package let first: Citation
   package private(set) var last: Citation
   /// The heartbeat that brought the instance back.
-  package fileprivate(set) var revival: Citation?
+  package let revival: Citation?
   /// False once another request or another process has ended the count.
   package private(set) var isOpen = true
   private let countsCopies: Bool
@@ -34,27 +34,29 @@ package struct HeartbeatTally: Sendable {
 
   /// Nil if no heartbeat followed the request.
   ///
-  /// `heard` begins just before the request. `undoing` is a heartbeat that undid it, which may lie in its second.
+  /// `heard` begins just before the request. `revival` undid it and may lie in its second; `repost` is the
+  /// registration that this heartbeat caused.
   init?(
     of instance: InstanceID, after operation: Operation, heard: [Beat], posts: [Post],
-    nextRequest: Instant?, undoing: OperationFacts.Compensation? = nil
+    nextRequest: Instant?, revival: Beat? = nil, repost: Post? = nil
   ) {
     guard let span = operation.span else { return nil }
     let isOwnRemoval = operation.kind == .deregister
     // A heartbeat may have been on its way when the client deregistered.
     let start = isOwnRemoval ? span.to : max(span.evidence.at, operation.opener.at)
     let restart = posts.first {
-      $0.ended > undoing?.post.ended ?? .distantPast
+      $0.ended > repost?.ended ?? .distantPast
         && !$0.isPrompted(by: heard, byRhythm: !isOwnRemoval)
     }
     var beats = heard.filter { $0.from > start && $0.precedes(nextRequest, restart) }
-    if let beat = undoing?.beat, beat.from <= start || beats.isEmpty { beats.insert(beat, at: 0) }
+    let undoing = revival.flatMap { $0.precedes(nil, restart) ? $0 : nil }
+    if let undoing, undoing.from <= start || beats.isEmpty { beats.insert(undoing, at: 0) }
     // Without the log of the node that the client talks to, only the copies show its heartbeats.
     countsCopies = beats.allSatisfy(\.isCopy)
     guard let earliest = beats.first else { return nil }
     (self.instance, self.isOwnRemoval) = (instance, isOwnRemoval)
     (first, last, until) = (earliest.citation, earliest.citation, earliest.citation.at)
-    revival = undoing?.beat.citation
+    self.revival = undoing?.citation
     add(beats, isEnded: nextRequest != nil || restart != nil)
   }
 
@@ -93,13 +95,15 @@ extension HeartbeatTally {
     let operation = facts.operation
     guard operation.kind.hides, operation.status < 400 else { return nil }
     let posts = facts.posts.filter { operation.kind.isRemoval || $0.ended > facts.span.evidence.at }
+    var revival = facts.compensation?.beat
+    // A heartbeat that carries the instance registers it again without a request of its own.
+    if revival == nil, undoing?.name == .heartbeatAfterOffline, let back = facts.firstReturn {
+      let before = facts.beats.filter { $0.from <= back }
+      revival = before.last { !$0.isCopy } ?? before.last
+    }
     self.init(
       of: operation.instance, after: operation, heard: facts.heard, posts: posts,
-      nextRequest: operation.closedAt, undoing: facts.compensation)
-    // A heartbeat that carries the instance registers it again without a request of its own.
-    guard revival == nil, undoing?.name == .heartbeatAfterOffline, let back = facts.firstReturn
-    else { return }
-    revival = facts.beatsAfter.last { $0.from <= back }?.citation
+      nextRequest: operation.closedAt, revival: revival, repost: facts.compensation?.post)
   }
 }
 

@@ -3,7 +3,9 @@ import Primitives
 
 /// Collects the heartbeats that follow requests, before the heartbeat tables drop them.
 struct HeartbeatWatches: Sendable {
-  /// The time between two collections, in ms. A heartbeat is logged within 30 s, and dropped after 60 s.
+  /// The time between two collections, in ms.
+  ///
+  /// A heartbeat is logged within 30 s, and dropped after 60 s.
   private static let intervalMs = OwnDuration.seconds(20)
 
   /// For each operation whose window has not ended, those of its instance or its candidates.
@@ -32,7 +34,10 @@ struct HeartbeatWatches: Sendable {
       }
     }
     let all = lastingTallies(until: settled, before: next, cluster)
-    lasting = all.filter { $0.value.contains { $0.goesOn(at: settled) } }
+    // A client that was paused or cut off goes on later.
+    lasting = all.filter {
+      $0.value.contains { $0.isOpen && settled - $0.last.at <= OperationStore.window }
+    }
     return all.filter { lasting[$0.key] == nil }
   }
 

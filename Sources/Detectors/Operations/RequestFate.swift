@@ -1,7 +1,9 @@
 package import Analysis
 package import Primitives
 
-/// What became of an offline or removal apart from its deliveries. Findings and wrong listings both follow from it.
+/// What became of an offline or removal apart from its deliveries.
+///
+/// Findings and wrong listings both follow from it.
 package struct RequestFate: Sendable {
   /// How certain it is that the instance came back, or will, against the request; nil if nothing suggests that.
   package private(set) var verdict: Certainty?

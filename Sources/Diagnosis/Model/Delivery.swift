@@ -2,15 +2,18 @@ package import Analysis
 package import Primitives
 
 extension Facts {
-  /// What became of one change on one node. Every output takes its delays from these.
+  /// What became of one change on one node.
+  ///
+  /// Every output takes its delays from these.
   package struct Delivery: Sendable {
     package var node: InputText = ""
     package var end = Analysis.Delivery.End.unknown
     package var reason: Analysis.Delivery.Reason?
     /// When the node's list first showed the change, if a line dates that.
     package var interval: Interval?
-    /// The bounds of the delay without `downMs`; the lower one may be negative. Without an arrival it is the time for
-    /// which the node lacked the change, and nil if the logs do not show that it did.
+    /// The bounds of the delay without `downMs`; the lower one may be negative.
+    ///
+    /// Without an arrival it is the time for which the node lacked the change; nil if the logs do not show that.
     package var leastMs: Int64?
     package var mostMs: Int64?
     /// The time for which the node was down meanwhile.

@@ -22,7 +22,9 @@ package struct Facts: Sendable {
   package var operations: [Operation] = []
   /// Counts of the routine operations, such as registrations, that `operations` omits because no finding cites them.
   package var uncited: [Operation.Kind: Int] = [:]
-  /// In time order. Those that all nodes showed in time are left out unless an output counts them.
+  /// In time order.
+  ///
+  /// Those that all nodes showed in time are left out unless an output counts them.
   package var providerChanges: [ProviderChange] = []
   package var findings: [Finding] = []
   /// False for a stored report of a release that had neither node problems nor unresolved issues.

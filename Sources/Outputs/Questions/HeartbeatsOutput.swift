@@ -20,14 +20,16 @@ package struct HeartbeatsOutput: QuestionOutput {
     HeartbeatWording(answer, wording).document(senders: senders)
   }
 
-  /// The requests with heartbeats, followed by the others with a connection.
+  /// The requests with heartbeats, then those with a connection, then the other offlines.
   package func csvRows(_ wording: Wording) -> [[String]] {
     let cells = CSVCells(redactor: wording.words.redactor)
     let header =
       ["effect", "back_after_ms", "at", "request"] + CSVCells.subjectHeader
       + ["by", "via", "count", "first", "last", "sender", "connection", "open_ms"]
       + ["refused", "listed_on", "candidates"]
-    let rows = answer.requests + answer.connections.filter { $0.heartbeats == nil }
+    let rows =
+      answer.requests + answer.connections.filter { $0.heartbeats == nil }
+      + answer.rows.filter { !$0.ranOn }
     return [header]
       + rows.map { row -> [String] in
         let (operation, beats) = (row.operation, row.heartbeats)
@@ -43,8 +45,10 @@ package struct HeartbeatsOutput: QuestionOutput {
   }
 
   private func csvEffect(of row: Row) -> String {
-    guard row.heartbeats == nil, !row.effect.isHarmful else { return row.effect.rawValue }
-    return row.connection?.isOpen == true ? "still-connected" : "stayed-connected"
+    guard row.heartbeats == nil, let connection = row.connection,
+      row.effect == .stillRunning || row.effect == .stayedOffline
+    else { return row.effect.rawValue }
+    return connection.isOpen ? "still-connected" : "stayed-connected"
   }
 
   /// The answer as `nacoscope.heartbeats/1`.

@@ -28,7 +28,9 @@ struct QuestionText {
     }
   }
 
-  /// The title, and the rows without their headings. A cell that does not fit the terminal begins a line of its own.
+  /// The title, and the rows without their headings.
+  ///
+  /// A cell that does not fit the terminal begins a line of its own.
   private func lines(_ group: QuestionDocument.Group) -> [String] {
     let rows = group.table.rows
     let widths = group.table.head.indices.map { column in

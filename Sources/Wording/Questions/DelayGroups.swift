@@ -46,7 +46,7 @@ struct DelayGroups: SectionBuilder {
     return wording.questionTable([.delay, .at, .change, .instance, .lateOn], rows)
   }
 
-  /// "node1, node3; node2, still missing"
+  /// The late nodes, such as "node1, node3; node2, still missing".
   private func nodes(of change: LateChange) -> RichText {
     let alike = change.grouped { $0.hasArrived ? nil : $0.delivery.end }
     return alike.map { delays -> RichText in
@@ -57,7 +57,7 @@ struct DelayGroups: SectionBuilder {
     }.joined(separator: words.itemSemicolon)
   }
 
-  /// "Incident 5: port 7848 of node2 was closed, so offlines did not reach node2 in time."
+  /// A title such as "Incident 5: port 7848 of node2 was closed, so offlines did not reach node2".
   private func reason(of changes: [LateChange]) -> RichText {
     let delays = Array(changes.joined())
     let mechanisms = delays.grouped { WordingDelayMechanism($0.delivery.mechanism) }

@@ -20,12 +20,18 @@ package struct HeartbeatWording {
     if answer.outcome == .incomplete { sentences.append(.incomplete) }
     let (requests, connectionCount) = (answer.certainRequests, answer.connections.count)
     if answer.returnCount > 0 { sentences.append(.cameBack(count: answer.returnCount)) }
+    let (listed, running) = (
+      answer.count(of: .stayedListed, .neverLeft), answer.count(of: .stillRunning)
+    )
+    if listed > 0 { sentences.append(.keptListed(count: listed)) }
+    if running > 0 { sentences.append(.stillRun(count: running)) }
     if !requests.isEmpty {
       sentences.append(.followed(count: requests.count))
       let isKnown = !requests.contains { $0.effect == .unknown }
       if isKnown, answer.returnCount == 0 { sentences.append(.harmless) }
     } else if answer.returnCount == 0 {
-      sentences.append(answer.examinedCount + answer.unidentifiedCount == 0 ? .noRequest : .absent)
+      let none: WordingBeats = wording.facts.filters.isEmpty ? .noRequest : .noSelectedRequest
+      sentences.append(answer.examinedCount + answer.unidentifiedCount == 0 ? none : .absent)
     }
     if connectionCount > 0 { sentences.append(.connections(count: connectionCount)) }
     return sentences.map { words($0) }.joined(separator: words.gap)
@@ -95,9 +101,11 @@ package struct HeartbeatWording {
       let after = RoundedDuration(atLeastOneSecond: row.backAfterMs ?? 0)
       text =
         row.heartbeats?.revival.map { .backByBeat(at: wording.clock.second($0)) }
-        ?? .back(time: after)
+        ?? (row.isBackAfterStop ? .backAfterStop(time: after) : .back(time: after))
     case .neverLeft: text = .neverLeft
     case .stayedListed where row.listed.milliseconds == 0: text = .notAppliedOn(nodes: nodes)
+    case .stayedListed where row.listed.isOver && row.listed.isInterrupted:
+      text = .listedOnAndOff(nodes: nodes, time: time)
     case .stayedListed where row.listed.isOver: text = .stayedListed(nodes: nodes, time: time)
     case .stayedListed: text = .stillListed(nodes: nodes, time: time)
     case .stillRunning, .unknown: return nil

@@ -7,7 +7,9 @@ package struct Change: Sendable {
 
     package var hides: Bool { self == .offline || self == .removal }
 
-    /// Nil for a request that changes no list. A write whose body was not logged is taken for an offline.
+    /// Nil for a request that changes no list.
+    ///
+    /// A write whose body was not logged is taken for an offline.
     package init?(_ request: Operation.Kind) {
       switch request {
       case .offline, .write: self = .offline

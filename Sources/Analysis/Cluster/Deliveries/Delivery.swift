@@ -1,6 +1,8 @@
 package import Primitives
 
-/// What became of one change on one node. It has no threshold; those who read it apply theirs.
+/// What became of one change on one node.
+///
+/// It has no threshold; those who read it apply theirs.
 package struct Delivery: Sendable {
   package enum End: Sendable {
     /// The node's list showed the change, whatever happened to the instance afterwards.
@@ -86,10 +88,14 @@ package struct Delivery: Sendable {
   package var from: Instant?
   /// The latest such time; nil unless a line dates the arrival.
   package var to: Instant?
-  /// The bounds of the delay without `downMs`. The lower one is negative if `from` lies within the request.
+  /// The bounds of the delay without `downMs`.
+  ///
+  /// The lower one is negative if `from` lies within the request.
   package var delayLow: Int64?
   package var delayHigh: Int64?
-  /// The time for which the node was down meanwhile. It listed nothing then, and so was not behind.
+  /// The time for which the node was down meanwhile.
+  ///
+  /// It listed nothing then, and so was not behind.
   package var downMs: Int64 = 0
   /// True if the node lacks the change at the time of reading.
   package var isOngoing = false

@@ -17,7 +17,9 @@ extension Change {
   }
 }
 
-/// Decides when a change reached a node. Every delay, in every output, comes from here.
+/// Decides when a change reached a node.
+///
+/// Every delay, in every output, comes from here.
 ///
 /// An offline at 17:20:14, and a node whose Raft port was closed:
 ///
@@ -279,7 +281,9 @@ private struct DeliveryReader {
     return lacking(.unknown, mayBeHeldTwice ? .secondCopy : unseen, wait)
   }
 
-  /// A delivery without a dated arrival. Without a `reason`, it is the way in which the node lacked the change.
+  /// A delivery without a dated arrival.
+  ///
+  /// Without a `reason`, it is the way in which the node lacked the change.
   private func lacking(_ end: Delivery.End, _ reason: Delivery.Reason?, _ wait: Wait) -> Delivery {
     var delivery = Delivery(node, end, reason)
     guard let (step, lackedUntil) = wait.lack, end != .unknown || lackedUntil > due else {

@@ -54,7 +54,12 @@ class Provider:
         self.is_registered = action == "offline"
         # The long ones outlast the ten minutes for which a request is tracked.
         longest = self.random.choice((40_000, 40_000, 120_000, 800_000))
-        now = self._beat_until(min(RUN_MS - 60_000, now + self.random.randint(20_000, longest)))
+        end = min(RUN_MS - 60_000, now + self.random.randint(20_000, longest))
+        if end - now > 300_000:
+            # The process stands still for a minute.
+            self._beat_until(end - 120_000)
+            self.next_beat += 60_000
+        now = self._beat_until(end)
         ending = self.random.choice(("online", "restart", "kill") if action == "offline" else ("restart", "kill"))
         if ending == "restart":
             return self._restart(now)

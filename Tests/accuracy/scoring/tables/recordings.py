@@ -80,13 +80,21 @@ def normal_is_one_line(context: Context, directory: Path) -> Iterator[str]:
 
 def node_that_kept_it_is_named(context: Context, directory: Path) -> Iterator[str]:
     _, text = _ask(context, "heartbeats", "fixtures/offline-one-node-behind")
-    yield from _judge(text, ("stayed listed on node3 for 57 s",), ("stayed offline", "normal"))
+    yield from _judge(text, ("^● The instance stayed listed", "stayed listed on node3 for 57 s, on and off",), ("stayed offline", "normal"))
 
 
 def grpc_client_comes_back(context: Context, directory: Path) -> Iterator[str]:
     table = tool.report(context, "heartbeats", *_nodes(context, "fixtures/offline-record-expired"), statuses=(1,))
     if [row["effect"] for row in table["connections"]] != ["came-back"]:
         yield f"has the connections {table['connections']}"
+
+
+def restart_after_an_offline(context: Context, directory: Path) -> Iterator[str]:
+    for name in "fixtures/offline-forgotten", "fixtures/offline-forgotten-3.1.0":
+        status, text = _ask(context, "heartbeats", name)
+        yield from _judge(text, ("Came back:.*registered after a stop",))
+        if status != 1:
+            yield f"{name} has the status {status}"
 
 
 def click_has_candidates(context: Context, directory: Path) -> Iterator[str]:
@@ -174,6 +182,7 @@ CASES = [
     normal_is_one_line,
     node_that_kept_it_is_named,
     grpc_client_comes_back,
+    restart_after_an_offline,
     click_has_candidates,
     refused_heartbeats_count,
     chapter_counts_as_the_command,
