@@ -99,6 +99,7 @@ package struct BatchRun {
     search = SearchCheck.search(in: logs.flatMap(\.self))
     analyzer = Analyzer(setup, limits: plan.limits, patterns: patterns.patterns)
     analyzer.clusterState.hasRoutineLines = search?.hasRoutineLines != false
+    analyzer.clusterState.isSearchResult = search != nil
     if let subject {
       analyzer.trace([
         TraceEventCollector(subject, plan.window), TraceEventCollector(subject.asPart, plan.window),

@@ -72,6 +72,8 @@ package final class ClusterState {
   package let logBreaks: LogBreaks
   /// False if the logs are the results of a search, whose silence shows nothing.
   package var hasRoutineLines = true
+  /// Whether the logs are the results of a search, which may have kept routine lines and dropped warnings.
+  package var isSearchResult = false
   package let observations: NodeObservations
   /// One bit for each log that `coverage` was asked about.
   var askedLogs = UInt32.max

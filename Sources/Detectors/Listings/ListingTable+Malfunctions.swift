@@ -113,6 +113,8 @@ extension ListingTable {
 
   /// A finding for each delivery through Distro that took longer than a retry and a verification between sound nodes.
   private func slowDeliveries(_ results: [OperationResult]) -> [Finding] {
+    // Only the absence of warnings shows that the nodes were sound.
+    guard !cluster.isSearchResult else { return [] }
     let faults = cluster.servers.map { node in
       let own = history.problems.filter { $0.nodes.contains(node) && !$0.isMild }
       return PeriodSet(closed: own.compactMap { $0.blockage.window(for: [.distro, .logs]) })

@@ -124,6 +124,7 @@ package struct LiveRun: ~Copyable {
     self.search = search
     analyzer = Analyzer(setup, limits: plan.limits, patterns: patterns.patterns)
     analyzer.clusterState.hasRoutineLines = search?.hasRoutineLines != false
+    analyzer.clusterState.isSearchResult = search != nil
     handle(events, now: 0)
     _ = assignWriters(isLast: false)
     // The zones of long logs are guessed while they are still being read.

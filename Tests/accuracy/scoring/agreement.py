@@ -3,6 +3,7 @@
 import json
 import re
 from collections import Counter
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -60,7 +61,8 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
         answer = tool.run(context, *sources, "--all", "--lang", "en", statuses=STATUSES)
         _check_text(tally, "answer", _plain(answer.stdout), rows)
         _check_summary(tally, answer.stdout.decode(), report)
-        _check_text(tally, "report", _plain((work / "all.md").read_bytes()), rows)
+        delays = [row["delayMs"] for row in table["delays"] if row["delayMs"] < sync_rows.LASTING_MS]
+        _check_text(tally, "report", _plain((work / "all.md").read_bytes()), rows, delays)
         _check_follow(tally, context, sources, work, rows)
     if named := [row for row in rows if row.ip]:
         worst = max(named, key=lambda row: row.end - row.begin)
@@ -99,12 +101,15 @@ def _check_summary(tally: Tally, answer: str, report: tool.Json) -> None:
         tally.check("answer", is_right, statement)
 
 
-def _check_text(tally: Tally, output: str, text: str, rows: list[Row]) -> None:
+def _check_text(tally: Tally, output: str, text: str, rows: list[Row], short_delays: Sequence[int] = ()) -> None:
+    """The table of heartbeats also states delays that are too short to be wrong listings."""
     for claim in (claim for pattern in _CLAIMS for claim in pattern.finditer(text)):
         own = [row for row in rows if row.ip == claim.groupdict().get("ip", row.ip)]
         durations = [] if claim[0].startswith("had no") else _durations(own)
         if claim[0].startswith(("had no", "So did", "Longest")):
             durations += _empty_durations(own)
+        if text.endswith("It ", 0, claim.start()):
+            durations += short_delays
         tally.check(output, is_one_of(claim, durations), claim[0])
     affected = {(row.number, row.instance) for row in rows}
     counts = sorted(Counter(group for group, _ in affected).values())
