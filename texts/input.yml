@@ -72,9 +72,36 @@ InputErrorWords:
   listNotFollowed:
     en: 'saved instance lists cannot be followed; use ''nacoscope status'' without --watch and --timeout, or ask the nodes with nacos://HOST:8848'
     zh: '无法跟踪保存的实例列表；请使用不带 --watch 和 --timeout 的 nacoscope status，或用 nacos://HOST:8848 直接查询各节点'
-  newestFirst:
-    en: 'its newest record stands first, and it is longer than {megabytes} MB; export it with the oldest first'
-    zh: '最新的记录在最前，且文件超过 {megabytes} MB；请按时间升序重新导出'
+  lacksMessage:
+    en: 'this export has no field with the log line; export it with the field message, log, line or content'
+    zh: '该导出文件没有保存日志行的字段；请在导出时带上 message、log、line 或 content 字段'
+  lacksTime:
+    en: 'the messages of this export have no time, and no field gives it; export it with the field @timestamp or time'
+    zh: '该导出文件的消息不含时间，也没有字段给出时间；请在导出时带上 @timestamp 或 time 字段'
+  lacksLevel:
+    en: 'the messages of this export have no level, and no field gives it; export it with the field level or log.level'
+    zh: '该导出文件的消息不含日志级别，也没有字段给出级别；请在导出时带上 level 或 log.level 字段'
+  lacksNode:
+    en: 'some records of this export name no node, and were not read; export it with the field pod or host for all of them'
+    zh: '该导出文件中有些记录未注明节点，因此未读取；请在导出时为所有记录带上 pod 或 host 字段'
+  damagedExport:
+    en: 'its JSON is damaged or cut off in line {line}, so records are missing; export it again'
+    zh: '其中的 JSON 在第 {line} 行损坏或被截断，因此缺少部分记录；请重新导出'
+  someHits:
+    en: 'has only {count} of the {total} hits of its search; export all pages, or a shorter period'
+    zh: '只包含 {total} 条搜索结果中的 {count} 条；请导出所有分页，或缩短时间范围'
+  firstHits:
+    en: 'has only the first {count} hits of its search; export all pages, or a shorter period'
+    zh: '只包含前 {count} 条搜索结果；请导出所有分页，或缩短时间范围'
+  searchFailed:
+    en: 'its search timed out or failed on some shards, so hits are missing; export it again'
+    zh: '该搜索已超时或在部分分片上失败，因此缺少部分结果；请重新导出'
+  tooManyLogs:
+    en: 'has records of more than {most} logs; the last ones are skipped: export only those of Nacos'
+    zh: '其中有超过 {most} 个日志的记录；最后出现的日志未读取：请只导出 Nacos 的日志'
+  ambiguousDate:
+    en: 'not read, because nothing shows whether the day or the month comes first in its dates; describe them with --layout'
+    zh: '无法判断其日期中日和月哪个在前，因此未读取；请用 --layout 说明日期格式'
   notFetched: {en: 'fetching failed: {reason}', zh: '获取失败：{reason}'}
   nothingNew: {en: 'no log was written there lately; an earlier --since fetches older ones', zh: '该处近期没有写入日志；用更早的 --since 可获取更早的日志'}
   encrypted: {en: 'it is locked with a password; unpack it and name the directory', zh: '已用密码加密；请先解包，再指定其目录'}

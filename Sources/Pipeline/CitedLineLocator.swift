@@ -23,7 +23,7 @@ struct CitedLineLocator {
 
   /// Checks the cited offsets in files with the cited names, including compressed copies.
   mutating func checkOriginalOffsets() {
-    let byName = Dictionary(grouping: streams.flatMap(\.files)) {
+    let byName = Dictionary(grouping: streams.flatMap(\.files).flatMap(\.underEachName)) {
       CitedLineLocator.bareName($0.shown)
     }
     for (name, places) in Dictionary(grouping: missing, by: { evidence[$0].file.unredacted }) {
@@ -48,7 +48,7 @@ struct CitedLineLocator {
         length: UInt32(clamping: evidence[index].length), line: 0)
     }
     let texts = readBack.read(refs, cap: CitedRecordSearch.longest)
-    let isSame = file.hasName(of: name)
+    let isSame = Path(file.shown).lastComponent == Path(name).lastComponent
     places = zip(places, texts).compactMap { index, text in
       guard let text, SHA256.hexadecimal(text.span) == evidence[index].sha256 else { return index }
       found[index] = (file.shown, evidence[index].line, !isSame)
@@ -113,9 +113,4 @@ struct CitedLineLocator {
     let parts = zip(one.split(separator: "/").reversed(), other.split(separator: "/").reversed())
     return 1 + parts.dropFirst().prefix { $0 == $1 }.count
   }
-}
-
-extension DiscoveredFile {
-  /// Whether the file has the name of a cited one, in whatever directory.
-  func hasName(of cited: String) -> Bool { Path(shown).lastComponent == Path(cited).lastComponent }
 }

@@ -75,10 +75,11 @@ struct CitedRecordSearch {
         SHA256.hexadecimal(Array(bytes[start..<start + length]).span) == evidence[index].sha256
       else { continue }
       // Offsets count only the lines of one log, so in a file with several, a record is found in place only here.
-      let number = file.originalLine(line)
+      let (name, number) = file.place(of: line)
       let isMoved =
-        number != evidence[index].line || !file.hasName(of: evidence[index].file.unredacted)
-      if found[index] == nil || !isMoved { found[index] = (file.shown, number, isMoved) }
+        number != evidence[index].line
+        || Path(name).lastComponent != Path(evidence[index].file.unredacted).lastComponent
+      if found[index] == nil || !isMoved { found[index] = (name, number, isMoved) }
       if !isMoved { missing -= 1 }
     }
   }

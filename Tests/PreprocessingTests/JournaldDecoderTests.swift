@@ -32,21 +32,6 @@ struct JournaldDecoderTests {
 
     """.utf8)
 
-  private static let pretty = Array(
-    """
-    {
-    \t"__CURSOR" : "s=1",
-    \t"_HOSTNAME" : "n1",
-    \t"MESSAGE" : "one"
-    }
-    {
-    \t"__CURSOR" : "s=2",
-    \t"_HOSTNAME" : "n2",
-    \t"MESSAGE" : "two"
-    }
-
-    """.utf8)
-
   private static func lines(_ text: [UInt8], cut size: Int) throws -> String {
     let form = try #require(JournaldDecoder.form(of: text[...]))
     var entries = JournaldDecoder(form)
@@ -64,11 +49,6 @@ struct JournaldDecoderTests {
     let verbose = try Self.lines(Self.verbose, cut: size)
     let withoutTimes = Self.made.replacing(#/"__REALTIME_TIMESTAMP":"\d+",/#, with: "")
     #expect(verbose == withoutTimes)
-    let pretty = try Self.lines(Self.pretty, cut: size).split(separator: "\n")
-    #expect(
-      pretty.compactMap { JSONLogLine(Array($0.utf8)[...])?.writer } == [
-        Array("n1".utf8), Array("n2".utf8),
-      ])
   }
 
   @Test("malformed entries neither stop parsing nor read past the input")
@@ -87,9 +67,9 @@ struct JournaldDecoderTests {
     let bytes = Array(Self.first.utf8).map { "\($0)" }.joined(separator: ", ")
     for front in ["", "\u{1E}", "data: "] {
       let line = Array("\(front){\"_HOSTNAME\":\"n1\",\"MESSAGE\":[\(bytes)]}".utf8)
-      let read = try #require(JSONLogLine(line[...]))
+      let read = try #require(ExportRecord(line[...]))
       #expect(read.message == Array(Self.first.utf8) && read.isWhole)
     }
-    #expect(JSONLogLine(Array(#"{"MESSAGE":[27,999]}"#.utf8)[...]) == nil)
+    #expect(ExportRecord(Array(#"{"MESSAGE":[27,999]}"#.utf8)[...]) == nil)
   }
 }

@@ -57,6 +57,7 @@ tools/benchmarks/recurring.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/weeks.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
+tools/benchmarks/exports.py --tool "$tool" "${write[@]}" || status=1
 if $all; then
   for script in measure patterns commands; do "tools/benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done
   for script in growth consumers live; do "tools/benchmarks/$script.py" "${common[@]}" || status=1; done

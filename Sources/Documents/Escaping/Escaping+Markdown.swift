@@ -144,7 +144,6 @@ extension ArraySlice<UInt8> {
 }
 
 extension UInt8 {
-  var isAlphanumeric: Bool { isDigit || isLetter }
   /// True for printable ASCII other than the space.
   fileprivate var isGraphic: Bool { self > 0x20 && self < 0x7F }
 }

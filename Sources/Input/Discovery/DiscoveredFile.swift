@@ -24,6 +24,28 @@ package struct DiscoveredFile: Hashable, Sendable {
   /// The copy in UTF-8 from before any repair, if the file needed one.
   var decodedPath: Path?
   var lineNumbers = LineNumbers()
+  /// Whether the file is the export of a log platform, which is still to be split.
+  var isExport = false
+  /// Whether such an export is read without the others in its directory.
+  var isOfOneNode = false
+  /// Set for a log that was restored from exports.
+  var export: ExportPart?
+  /// Whether the file is a log of which an incomplete export has only scattered records.
+  package var hasHoles: Bool { export?.hasHoles == true }
+  /// The pod, container or host that a collector names as the writer.
+  package var writerName: String? { export?.node ?? readOptions.label?.shortText }
+  /// The file once for each name under which its lines are cited.
+  package var underEachName: [DiscoveredFile] {
+    (export?.sources.map(\.shown) ?? [shown]).map { name in
+      var file = self
+      file.shown = name
+      return file
+    }
+  }
+  /// The user's files that this one shares with other logs.
+  package var sharedFiles: [Path] {
+    export?.sources.map(\.path) ?? (readOptions.isDemultiplexed ? [path] : [])
+  }
   /// Whether the user named or pasted this file and it is short.
   var isUserExcerpt: Bool {
     Excerpt.isHandPicked(isNamedByUser: isExplicit, bytes: max(size, probe.unpackedBytes))
@@ -41,10 +63,13 @@ package struct DiscoveredFile: Hashable, Sendable {
   /// Whether each of the file's first records appears twice.
   package var isDoubled: Bool { probe.order == .doubled }
 
-  /// Returns the number that a line which has been read has in the user's file.
-  package func originalLine(_ line: some BinaryInteger) -> Int {
-    lineNumbers.original(of: Int(line))
+  /// Returns the user's file that has a line which has been read, and the number that it has there.
+  package func place(of line: some BinaryInteger) -> (shown: String, line: Int) {
+    let source = lineNumbers.original(of: Int(line))
+    return export?.place(of: source) ?? (shown, source)
   }
+
+  package func originalLine(_ line: some BinaryInteger) -> Int { place(of: line).line }
 
   package static var standardInput: DiscoveredFile {
     DiscoveredFile(
@@ -56,7 +81,9 @@ package struct DiscoveredFile: Hashable, Sendable {
   package var isStandardInput: Bool { path.temporaryFile == nil && path == Path("-") }
 
   /// The name in error messages: the path, or "-" for standard input.
-  package var sourceName: String { shown == SpooledInput.displayName ? shown : path.text }
+  package var sourceName: String {
+    shown == SpooledInput.displayName ? shown : (export?.sources.first?.path ?? path).text
+  }
 
   private static let endCount = 64 * 1024
 
@@ -115,7 +142,9 @@ package struct DiscoveredStream: Sendable {
   }
 
   /// Whether the stream reads only the lines of one pod, host or log from shared files.
-  package var isDemultiplexed: Bool { files.contains(where: \.readOptions.isDemultiplexed) }
+  package var isDemultiplexed: Bool {
+    files.contains { $0.readOptions.isDemultiplexed || $0.export?.isSplit == true }
+  }
 
   /// The rotated files that are missing between two others, each with the timestamps around it.
   package var missingFiles: [(name: String, after: Int64, before: Int64)] {

@@ -41,6 +41,8 @@ struct FileProbe: Hashable, Sendable {
   var labels: [ReadOptions.PodOrHostLabel] = []
   /// Whether the file uses epoch timestamps, which have no time zone.
   var needsZone = false
+  /// Set if the day and the month of its dates could be the other way round.
+  var dateOrder: DateOrder?
   /// The log's UTC offset in minutes, if it can be inferred from a collector's timestamps.
   var zone: Int16?
   /// Whether the lines have no date, though some have a time of day.
@@ -81,6 +83,7 @@ struct FileProbe: Hashable, Sendable {
       labels = collectorDecoder.writers.map(\.label)
       rewritten = collectorDecoder.rewritten
       needsZone = collectorDecoder.needsZone
+      dateOrder = collectorDecoder.dateOrder
       zone = collectorDecoder.zone
     }
     if !isEncoded, content.isLog, let size = descriptor.status?.size,

@@ -39,7 +39,8 @@ package final class LogArchiveWriter {
     let read = Set(logs.map(\.1.path))
     for (node, file) in logs + found.skipped.map({ ($0.node, $0.file) })
     where taken.insert(file.path).inserted {
-      let parts = file.shown.split(separator: "/")
+      let parts = (file.export == nil ? file.shown : file.path.lastComponent.text).split(
+        separator: "/")
       // Outside the nodes, the first directory is the name of the application.
       let isRenamed = parts.count > 1 && !node.isEmpty
       let name = ([node[...]] + parts.dropFirst(isRenamed ? 1 : 0).drop { $0 == node })

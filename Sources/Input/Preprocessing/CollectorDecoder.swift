@@ -31,6 +31,12 @@ package struct CollectorDecoder: Sendable {
     stages.contains { if case .format(let format) = $0.layer { format.needsZone } else { false } }
   }
 
+  /// The order in which a layer reads dates that could have either.
+  var dateOrder: DateOrder? {
+    for case .format(let format) in stages.map(\.layer) { return format.dateOrder }
+    return nil
+  }
+
   /// The log's UTC offset in minutes, if it was inferred from a collector's timestamps.
   package var zone: Int16? { stages.lazy.compactMap(\.zone).first }
 

@@ -38,7 +38,7 @@ package enum DecodingLayer: Hashable, Sendable {
       if let format = LineFormat.respelled(line) { return layers(format) }
       // One line in a natively supported layout means that no conversion is needed.
       if LogLineKind(line) != .nothing { return layers(nil) }
-      return LineFormat.inferred(from: line).map { layers($0) }
+      return LineFormat.inferred(from: line).map { layers($0.reading(reading.dateOrder)) }
     }
   }
 

@@ -304,7 +304,7 @@ struct DecodingStage: Sendable {
   private mutating func decodeLogstash(_ line: ArraySlice<UInt8>, into out: inout [UInt8])
     -> LineOutcome?
   {
-    guard let collected = JSONLogLine(line) else { return nil }
+    guard let collected = ExportRecord(line) else { return nil }
     if !takesWholeLines {
       takesWholeLines = collected.isWhole || layout?.fits(collected.message[...]) == true
     }

@@ -14,6 +14,10 @@ struct LineMap: Sendable {
   private var runs: [Run] = []
   private var count = 0
   private var isInsideLine = false
+  /// Looks up the source of a line after a sort, which leaves no runs.
+  private var lookUp: (@Sendable (Int) -> Int)?
+
+  init(lookUp: (@Sendable (Int) -> Int)? = nil) { self.lookUp = lookUp }
 
   /// Records that the next line came from line `source`.
   mutating func append(source: Int) {
@@ -49,6 +53,7 @@ struct LineMap: Sendable {
   /// An empty map changes no number.
   /// - Complexity: O(log runs)
   func source(of line: Int) -> Int {
+    if let lookUp { return lookUp(line) }
     let next = runs.partitioningIndex { $0.first > line }
     return next == 0 ? line : runs[next - 1].source(of: line)
   }

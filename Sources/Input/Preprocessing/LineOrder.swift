@@ -8,8 +8,6 @@ enum LineOrder: Sendable {
   /// Each record appears twice, written by two appenders or collectors.
   case doubled
 
-  /// The maximum size of a file to reverse, since it must fit in memory.
-  static let maxBytes = 256 * 1024 * 1024
   /// The number of timestamped lines to sample.
   private static let sampleLineCount = 64
   /// The ratio of backward to forward time steps above which a file counts as newest first.
@@ -44,35 +42,5 @@ enum LineOrder: Sendable {
       let isTwice = same == asked / 2 && 2 * again < same
       self = isTwice && forward >= LineOrder.minSteps ? .doubled : .asWritten
     }
-  }
-
-  /// Reverses the order of records, keeping each with its continuation lines; `layers` are those around the lines.
-  /// - Complexity: O(`bytes.count`)
-  static func reversed(_ bytes: [UInt8], layers: [DecodingLayer]) -> (
-    text: [UInt8], lineMap: LineMap
-  ) {
-    var decoder = layers.isEmpty ? nil : CollectorDecoder(layers, .ofAll)
-    var starts: [(offset: Int, line: Int)] = []
-    let mark = InvisibleCharacters.byteOrderMark
-    var next = (offset: bytes.starts(with: mark) ? mark.count : 0, line: 1)
-    while next.offset < bytes.count {
-      let end = bytes[next.offset...].firstIndex(of: 0x0A) ?? bytes.count
-      let line = bytes[next.offset..<end]
-      if starts.isEmpty || LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil
-        || LogLineKind.hasTimestamp(decoder?.unwrap(line: line + [0x0A]).text[...] ?? [])
-      {
-        starts.append(next)
-      }
-      next = (min(end + 1, bytes.count), next.line + 1)
-    }
-    var (text, lineMap) = ([UInt8](), LineMap())
-    text.reserveCapacity(bytes.count + 1)
-    for start in starts.reversed() {
-      text += bytes[start.offset..<next.offset]
-      if text.last != 0x0A { text.append(0x0A) }
-      for line in start.line..<next.line { lineMap.append(source: line) }
-      next = start
-    }
-    return (text, lineMap)
   }
 }

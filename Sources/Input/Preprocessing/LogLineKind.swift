@@ -40,10 +40,12 @@ package enum LogLineKind: Equatable, Sendable {
   }
 
   /// Whether the line begins as logback writes it, with a date, or as Tomcat does, with `host ident user [date]`.
-  package static func hasTimestamp(_ line: ArraySlice<UInt8>) -> Bool {
-    if stamp(line) != nil { return true }
-    guard access(line) != nil else { return false }
-    return begins(line)
+  package static func hasTimestamp(_ line: ArraySlice<UInt8>) -> Bool { leadingTime(line) != nil }
+
+  /// The timestamp of such a line, as written, with the UTC offset of an access log.
+  static func leadingTime(_ line: ArraySlice<UInt8>) -> (stamp: Int64, zone: Int16?)? {
+    if let (stamp, _) = stamp(line) { return (stamp, nil) }
+    return access(line).flatMap { begins(line) ? ($0.stamp, $0.zone) : nil }
   }
 
   /// Whether the line starts like a log record, even if its end is cut off.
@@ -164,6 +166,9 @@ package struct ReadOptions: Hashable, Sendable {
   ///
   /// It comes from the node's other logs, so that they all share one time zone.
   package var zone: Int16?
+
+  /// The order of day and month in an inferred layout, once other dates have settled it.
+  package var dateOrder: DateOrder?
 
   /// The pods or hosts whose lines are read when a collector combined several in one file.
   package var lines = PodOrHostSelection.ofFirst

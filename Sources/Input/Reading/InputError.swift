@@ -45,8 +45,16 @@ package struct InputError: Error, Hashable, Sendable {
     case tooManyNodes(Int, most: Int)
     /// One file with the logs of several nodes, one after the other.
     case severalNodes
-    /// A newest-first file exceeds the byte limit for reversing it.
-    case newestFirst(most: Int)
+    case exportLacks(ExportField)
+    /// The JSON of an export is invalid or cut off, first in this line.
+    case damagedExport(line: Int)
+    /// The responses of a search engine have only some of the hits; the total is nil if it did not count them.
+    case someHits(Int, of: Int?)
+    /// A search timed out, or failed on some shards.
+    case searchFailed
+    case tooManyLogs(most: Int)
+    /// Nothing shows whether the day or the month comes first in a log's dates.
+    case ambiguousDate
     /// A saved instance list exceeds the byte limit.
     case listTooLarge(most: Int)
     /// A live run was given a saved instance list.
@@ -76,6 +84,9 @@ package struct InputError: Error, Hashable, Sendable {
     case layoutFitsNothing(file: String, others: Int)
     case noSuchLine(Int)
   }
+
+  /// A field without which the records of an export cannot be read.
+  package enum ExportField: Hashable, Sendable { case message, time, level, node }
 
   package init(_ source: String, _ kind: Kind) {
     self.source = source
@@ -151,7 +162,16 @@ package struct InputError: Error, Hashable, Sendable {
         kept: Language.list(kept), sources: places.joined(separator: " "))
     case .tooManyNodes(let count, let most): InputErrorWords.tooManyNodes(count: count, most: most)
     case .severalNodes: InputErrorWords.severalNodes
-    case .newestFirst(let most): InputErrorWords.newestFirst(megabytes: most >> 20)
+    case .exportLacks(.message): InputErrorWords.lacksMessage
+    case .exportLacks(.time): InputErrorWords.lacksTime
+    case .exportLacks(.level): InputErrorWords.lacksLevel
+    case .exportLacks(.node): InputErrorWords.lacksNode
+    case .damagedExport(let line): InputErrorWords.damagedExport(line: line)
+    case .someHits(let count, let total?): InputErrorWords.someHits(count: count, total: total)
+    case .someHits(let count, nil): InputErrorWords.firstHits(count: count)
+    case .searchFailed: InputErrorWords.searchFailed
+    case .tooManyLogs(let most): InputErrorWords.tooManyLogs(most: most)
+    case .ambiguousDate: InputErrorWords.ambiguousDate
     case .listTooLarge(let most): InputErrorWords.listTooLarge(megabytes: most >> 20)
     case .listNotFollowed: InputErrorWords.listNotFollowed
     case .encrypted: InputErrorWords.encrypted

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Converts archives, other encodings and pasted or edited text into plain log files.
 ///
 /// Each result goes to an anonymous temporary file, which is listed, read and quoted under the original name. That
@@ -11,6 +13,7 @@ package final class InputNormalizer: @unchecked Sendable {
   private let knowledge: any LineRecognizer
 
   private static let readSize = 256 * 1024
+  private static let maxLineBytes = 4 << 20
 
   /// Creates a normaliser that stores temporary files as `place` specifies and recognises lines with `knowledge`.
   package init(_ place: SpooledInput.SpoolOptions, _ knowledge: any LineRecognizer) {
@@ -71,24 +74,38 @@ package final class InputNormalizer: @unchecked Sendable {
     return copy.map { ($0, need == .mendingUndated, node, isFromGrep) }
   }
 
-  /// Returns an oldest-first copy of a newest-first file, or nil if it is too large to reverse in memory.
+  /// Returns an oldest-first copy of a newest-first file, in which each record keeps its continuation lines.
+  /// - Complexity: O(n log n)
   func reversedCopy(_ path: Path, _ reading: ReadOptions) -> Copy? {
     guard let descriptor = try? OpenFile(path) else { return nil }
-    let reader = plainReader(descriptor)
-    var (all, isLast) = ([UInt8](), false)
-    while !isLast {
-      all += read(path, reader, isLast: &isLast)
-      guard all.count <= LineOrder.maxBytes else {
-        errors.append(InputError(path.text, .newestFirst(most: LineOrder.maxBytes)))
-        return nil
-      }
-    }
-    let head = Array(all.prefix(FileProbe.byteCount))
+    let head = plainReader(descriptor).read(FileProbe.byteCount).bytes
     let layers = DecodingLayer.layers(of: head, isWhole: true, reading: reading) ?? []
-    let (text, lineMap) = LineOrder.reversed(all, layers: layers)
+    var decoder = layers.isEmpty ? nil : CollectorDecoder(layers, .ofAll)
+    let (reader, sorter) = (plainReader(descriptor), RecordSorter(in: spoolOptions.directories))
     return copy(of: path) { file throws(SystemError) in
-      try file.write(text)
-      return [lineMap]
+      var (rest, isLast) = ([UInt8](), false)
+      var (number, record): (Int, Int64) = (0, 0)
+      while !isLast {
+        rest += read(path, reader, isLast: &isLast)
+        if number == 0 { rest.trimPrefix(InvisibleCharacters.byteOrderMark) }
+        var lines = rest.split(separator: 0x0A, omittingEmptySubsequences: false)
+        // An overlong line is cut, to bound memory.
+        let keepsEnd =
+          lines.last?.isEmpty == true || !isLast && lines.last?.count ?? 0 < Self.maxLineBytes
+        rest = keepsEnd ? Array(lines.removeLast()) : []
+        for line in lines {
+          let beginsRecord =
+            LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil
+            || LogLineKind.hasTimestamp(decoder?.unwrap(line: line + [0x0A]).text[...] ?? [])
+          (number, record) = (number + 1, record - (beginsRecord ? 1 : 0))
+          try sorter.append(.init(.init(record), source: number), line)
+        }
+      }
+      let writer = SortedCopyWriter(file, sources: try TemporaryFile(in: spoolOptions.directories))
+      try sorter.drain { header, line throws(SystemError) in
+        try writer.append(line, source: header.source)
+      }
+      return [try writer.finish().lineMap]
     }
   }
 
@@ -120,6 +137,7 @@ package final class InputNormalizer: @unchecked Sendable {
     if TextEncoding(head[...]) != nil { return true }
     if let form = FileProbe.form(of: head[...]), form != .report { return true }
     if HTTPTranscript.isCandidate(head), HTTPTranscript(head) != nil { return true }
+    if ExportProbe(head, isNamedLog: false, layout: nil) != .other { return true }
     let peek = FileProbe(bytes: head[...])
     if peek.order == .newestFirst { return true }
     guard peek.content == .text || peek.looksAltered || MarkdownText.occurs(in: head) else {
@@ -148,7 +166,7 @@ package final class InputNormalizer: @unchecked Sendable {
   }
 
   /// Reads the next chunk, and records why the file ended if it is damaged.
-  private func read(_ path: Path, _ reader: FileReader, isLast: inout Bool) -> [UInt8] {
+  func read(_ path: Path, _ reader: FileReader, isLast: inout Bool) -> [UInt8] {
     let (bytes, outcome) = reader.read(InputNormalizer.readSize)
     isLast = outcome != .more
     if let reason = outcome.errorKind(at: reader.offset) {

@@ -26,7 +26,8 @@ package struct RecordRereader: Sendable {
 
   /// Returns the display name of the file that contains the record, or nil if unknown.
   package func displayName(_ ref: RecordRef) -> String? {
-    files[ref.source]?[Int(ref.file)]?.shown ?? formerNames[ref.source]?[ref.file]
+    files[ref.source]?[Int(ref.file)]?.place(of: ref.line).shown
+      ?? formerNames[ref.source]?[ref.file]
   }
 
   /// The number of a record's first line in the user's file.

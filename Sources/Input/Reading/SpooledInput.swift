@@ -69,7 +69,8 @@ package final class SpooledInput: @unchecked Sendable {
       return nil
     }
     let isNeeded =
-      reader.hasLabels || normalizer?.needsSpooling(head.bytes, isWhole: head.isWhole) == true
+      reader.hasLabels || reader.decoder?.dateOrder != nil
+      || normalizer?.needsSpooling(head.bytes, isWhole: head.isWhole) == true
     guard !head.bytes.isEmpty, makeFile(), let file else {
       if !isNeeded { errors = [] }
       streamingReader = reader

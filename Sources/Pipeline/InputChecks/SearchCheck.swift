@@ -27,6 +27,9 @@ enum SearchCheck {
   /// Nil if the logs look whole.
   static func search(in all: [ClassifiedLog]) -> Facts.Search? {
     let logs = all.filter { $0.kind.isServerLog && $0.stream.byteCount > 0 }
+    if logs.contains(where: { $0.stream.files.contains(where: \.hasHoles) }) {
+      return Facts.Search()
+    }
     let kinds = Set(logs.map(\.kind))
     let isFromGrep = logs.contains { $0.stream.files.contains(where: \.isFromGrep) }
     var sample = Sample()

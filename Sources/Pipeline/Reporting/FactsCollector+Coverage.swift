@@ -126,13 +126,13 @@ extension FactsCollector {
   func totals(_ skipped: [Facts.SkippedInput]) -> Facts.ByteTotals {
     var all = Facts.ByteTotals()
     // A shared file is listed once per writer but counts as one file.
-    let parted = self.skipped.map(\.file).filter(\.readOptions.isDemultiplexed)
+    let parted = self.skipped.map(\.file).filter { !$0.sharedFiles.isEmpty }
     let shared = parted + sources.filter(\.isLog).flatMap(\.files)
     all.files = skipped.count - parted.count
-    all.files += Set(shared.filter(\.readOptions.isDemultiplexed).map(\.path)).count
+    all.files += Set(shared.flatMap(\.sharedFiles)).count
     for source in sources where source.isLog {
       let counts = source.run.coverage.total
-      all.files += source.files.count { !$0.readOptions.isDemultiplexed }
+      all.files += source.files.count(where: \.sharedFiles.isEmpty)
       all.bytes += counts.bytes
       let unparsed = source.run.unmatchedBytes + source.run.reader.crowdedOut.bytes
       all.unparsed += unparsed

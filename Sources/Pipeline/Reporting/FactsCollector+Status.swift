@@ -73,9 +73,10 @@ extension FactsCollector {
       let file = source.numberedFiles[Int(damage.ref.file)] ?? source.files.last
       let zone = Int64(analyzer.timeline.zones(of: run.node).last?.minutes ?? 0) * 60_000
       let skew = Int64(analyzer.timeline.latestClock(of: run.node)?.applied ?? 0)
-      let line = file?.originalLine(damage.ref.line) ?? Int(damage.ref.line)
+      let (shown, line) =
+        file?.place(of: damage.ref.line) ?? (SpooledInput.displayName, Int(damage.ref.line))
       return ClusterStatus.DamagedLog(
-        place: "\(file?.shown ?? SpooledInput.displayName):\(line)",
+        place: "\(shown):\(line)",
         application: run.kind == .client ? name(of: run.node) : nil,
         until: damage.until.map { $0 - zone - skew })
     }

@@ -101,8 +101,8 @@ package final class EventLog {
     row.node = InputText(nodeNames[Int(event.node.rawValue)])
     row.log = event.log.name
     let places = files[Int(event.evidence.source.rawValue)]
-    row.file = InputText(places[Int(event.evidence.file)].shown)
-    row.line = places[Int(event.evidence.file)].originalLine(event.evidence.line)
+    let place = places[Int(event.evidence.file)].place(of: event.evidence.line)
+    (row.file, row.line) = (InputText(place.shown), place.line)
     row.offset = event.evidence.offset
     row.length = Int(event.evidence.length)
     row.pattern = pattern.map { plan.patterns[$0].id }

@@ -54,8 +54,8 @@ struct TraceSearch {
             guard window.contains(Instant(at), local: record.timestamp) else { continue }
             row.at = at
           }
-          let file = stream.files[Int(record.ref.file)]
-          row.evidence = "\(file.shown):\(file.originalLine(record.ref.line))"
+          let (file, line) = stream.files[Int(record.ref.file)].place(of: record.ref.line)
+          row.evidence = "\(file):\(line)"
           if let place = row.evidence, listedLocations.contains(place) { continue }
           let bytes = unsafe buffer[record.bytes.indices]
           let kind = TraceSearch.kind(row.setText(unsafe Array(bytes)))

@@ -235,6 +235,8 @@ extension UInt8 {
   public var isDigit: Bool { self &- 0x30 < 10 }
   /// Whether the byte is an ASCII letter.
   public var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
+  /// True for an ASCII letter or digit.
+  @inlinable public var isAlphanumeric: Bool { isDigit || isLetter }
   /// Whether the byte is a hexadecimal digit in either case.
   public var isHexDigit: Bool { isDigit || (self | 0x20) &- 0x61 < 6 }
   /// The value of a hexadecimal digit, or nil for any other character.

@@ -2,7 +2,7 @@ import Primitives
 
 /// The steps from a source to files that `FileReader` can read. Each looks at what the step before gave.
 ///
-///     open ──▶ decompress, unpack ──▶ decode ──▶ repair ──▶ reverse ──▶ FileReader: split by collector, apply the layout
+///     open ──▶ decompress, unpack ──▶ decode ──▶ split exports ──▶ repair ──▶ reverse ──▶ FileReader: split by collector, apply the layout
 ///
 /// A live run has no normaliser, and reports the files that need one.
 extension SourceTreeBuilder {
@@ -90,7 +90,11 @@ extension SourceTreeBuilder {
     let hasLogs = files.contains {
       [.server, .client, .undecided].contains($0.probe.content) && !$0.probe.looksAltered
     }
-    return files.map { file in
+    return files.compactMap { found in
+      guard let file = recognizingExport(found, isWanted: found.isExplicit || !hasLogs) else {
+        return nil
+      }
+      if file.isExport { return file }
       if file.isCollectorLog, file.isExplicit || !hasLogs || file.isNamedCollectorLog {
         var log = file
         // Without other logs, it is what makes its directory a node.
@@ -117,8 +121,9 @@ extension SourceTreeBuilder {
   }
 
   /// Restores lines that were pasted or edited; `isWanted` tries that even if no line looks like that of a log.
-  private mutating func repaired(_ file: DiscoveredFile, isWanted: Bool) -> DiscoveredFile {
-    guard file.readOptions.format == nil else { return file }
+  mutating func repaired(_ file: DiscoveredFile, isWanted: Bool) -> DiscoveredFile {
+    // A repair would fix the order of day and month before it is known.
+    guard file.readOptions.format == nil, file.probe.dateOrder == nil else { return file }
     switch file.probe.content {
     case .server, .client:
       guard file.probe.labels.isEmpty, file.probe.looksAltered || hasMarkdown(file) else {
@@ -140,7 +145,7 @@ extension SourceTreeBuilder {
     return result
   }
 
-  private mutating func reversed(_ file: DiscoveredFile) -> DiscoveredFile {
+  mutating func reversed(_ file: DiscoveredFile) -> DiscoveredFile {
     guard file.probe.order == .newestFirst,
       let copy = normalizer?.reversedCopy(file.path, file.readOptions)
     else { return file }

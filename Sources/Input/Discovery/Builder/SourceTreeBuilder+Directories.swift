@@ -1,7 +1,7 @@
 /// Finds the nodes and clusters in a directory or an archive.
 extension SourceTreeBuilder {
   /// The maximum number of nodes per directory: far more than a real cluster, limited because each pair costs memory.
-  private static let maxNodes = 256
+  static let maxNodes = 256
 
   /// Adds a directory as the named node, or as the nodes detected in it.
   mutating func addDirectory(_ root: Path, _ node: String?, _ walk: DirectoryWalk) {

@@ -34,6 +34,7 @@ extension SourceTreeBuilder {
           add(file, label, named: Self.nodeName(of: label, among: all), of: draft)
         }
       }
+      addExportedLogs(of: key, draft)
     }
     writerScanners = writerScanners.filter { present.contains($0.key) }
     seenLabels = seenLabels.filter { present.contains($0.key) }
@@ -90,9 +91,14 @@ extension SourceTreeBuilder {
       tree.skipped.append(SkippedFile(node: node, file: own, reason: .noLog))
       return
     }
+    add(own, toNode: node, of: draft)
+  }
+
+  /// Adds a part of a shared file to its own node, which takes the settings of the source.
+  mutating func add(_ file: DiscoveredFile, toNode node: String, of draft: CollectedNodeFiles) {
     let key = NodeKey.named(node)
     var listed = drafts[key] ?? CollectedNodeFiles(name: node, isNamed: true)
-    listed.files.append(own)
+    listed.files.append(file)
     if draft.explicit.contains(file.path) { listed.explicit.insert(file.path) }
     listed.confFiles.formUnion(draft.confFiles)
     drafts[key] = listed

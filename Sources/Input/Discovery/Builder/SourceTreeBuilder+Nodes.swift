@@ -159,10 +159,14 @@ extension SourceTreeBuilder {
   /// Uses full paths for files whose display names collide.
   private mutating func disambiguateDisplayNames() {
     var paths: [String: Set<Path>] = [:]
-    forEachFile { paths[$0.shown, default: []].insert($0.path) }
+    forEachFile { paths[$0.shown, default: []].insert($0.export?.sources.first?.path ?? $0.path) }
     forEachFile { file in
       if file.shown != SpooledInput.displayName, paths[file.shown, default: []].count > 1 {
-        file.shown = file.path.text
+        file.shown = file.sourceName
+        for i in 0..<(file.export?.sources.count ?? 0) {
+          let path = file.export?.sources[i].path
+          file.export?.sources[i].shown = path?.text ?? ""
+        }
       }
     }
   }

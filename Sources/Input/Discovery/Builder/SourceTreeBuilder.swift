@@ -53,6 +53,8 @@ struct SourceTreeBuilder: Sendable {
   private(set) var isFetched = false
   /// The UTC offset chosen for each node's epoch timestamps.
   var epochZones: [NodeKey: Int16] = [:]
+  /// The order of day and month in each file for which it has been settled.
+  var dateOrders: [FileIdentity: DateOrder] = [:]
   /// The cached probes; a live run adds whether a file that it cannot read may hold logs.
   var seen: [FileIdentity: (status: FileStatus, peek: FileProbe, holdsLogs: Bool?)] = [:]
   /// The files of `seen` that the current build has found.
@@ -117,7 +119,9 @@ struct SourceTreeBuilder: Sendable {
     for argument in others where argument.path != "-" { addSource(argument) }
     // All logs are open at once, and again to quote them; 200 applications exceed the usual limit of 1024.
     SystemCalls.allowOpenFiles(3 * seen.count)
+    splitExports()
     splitByLabel()
+    settleDates()
     finish()
     if let normalizer {
       tree.errors += normalizer.errors

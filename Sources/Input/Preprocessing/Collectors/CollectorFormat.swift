@@ -3,7 +3,7 @@ import Primitives
 /// A format in which a log collector wraps each line.
 ///
 ///     {"log":"2026-11-23 07:30:48,931 INFO …\n","stream":"stdout","time":"…"}     docker
-///     {"@timestamp":"2026-11-23T07:30:48.931+08:00","message":"…","level":"INFO"}  logstash, and what is like it (`JSONLogLine`)
+///     {"@timestamp":"2026-11-23T07:30:48.931+08:00","message":"…","level":"INFO"}  logstash, and what is like it (`ExportRecord`)
 ///     [pod/nacos-0/nacos] 2026-11-23 07:30:48,931 INFO …                           kubectl
 ///     Nov 23 07:30:48 host nacos[4711]: 2026-11-23 07:30:48,931 INFO …             journal
 ///     2026-11-23T07:30:48.123456789Z stdout F 2026-11-23 07:30:48,931 INFO …       cri
@@ -139,7 +139,7 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
 
   /// Whether `line` is a JSON object with a complete log line, or with a message, a date and a level.
   private static func holdsLine(_ line: ArraySlice<UInt8>) -> Bool {
-    guard let collected = JSONLogLine(line) else { return false }
+    guard let collected = ExportRecord(line) else { return false }
     return collected.isWhole
       || !collected.level.isEmpty
         && CollectorFormat.timestamp.parsePrefix(of: collected.date[...])?.text

@@ -14,13 +14,11 @@ enum JSONLineReader {
     let before = out.count
     var i = at + 1
     while i < line.endIndex {
-      let byte = line[i]
-      if byte == UInt8(ascii: "\"") { return i + 1 }
-      if byte != UInt8(ascii: "\\") {
-        out.append(byte)
-        i += 1
-        continue
-      }
+      let end = line[i...].firstIndex { $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\") }
+      guard let end else { break }
+      out += line[i..<end]
+      if line[end] == UInt8(ascii: "\"") { return end + 1 }
+      i = end
       guard let next = escape(line, at: i, into: &out) else { break }
       i = next
     }
@@ -81,12 +79,16 @@ enum JSONLineReader {
   }
 
   /// Calls `body` with each of a sequence of JSON values with optional commas, up to the first that has no end.
-  static func values(in text: ArraySlice<UInt8>, _ body: (ArraySlice<UInt8>) -> Void) {
+  /// - Returns: Whether all have an end.
+  @discardableResult
+  static func values(in text: ArraySlice<UInt8>, _ body: (ArraySlice<UInt8>) -> Void) -> Bool {
     var scanner = JSONScanner(to: text.count, .lenient)
-    while let value = try? scanner.value(in: text.span) {
+    while scanner.peek(in: text.span) != nil {
+      guard let value = try? scanner.value(in: text.span) else { return false }
       body(slice(value, of: text))
       _ = scanner.skip(",", in: text.span)
     }
+    return true
   }
 
   /// The scanner counts from 0, while a slice has the indices of its array.

@@ -11,14 +11,9 @@ import Primitives
 ///         _HOSTNAME=nacos1
 ///         MESSAGE=2026-11-23 07:30:48,931 INFO …
 ///
-///     {                                                -o json-pretty
-///             "_HOSTNAME" : "nacos1",
-///             "MESSAGE" : "2026-11-23 07:30:48,931 INFO …"
-///     }
-///
 /// Source: systemd's "Journal Export Format" and journalctl(1).
 package struct JournaldDecoder: Sendable {
-  package enum JournalFormat: Hashable, Sendable { case export, verbose, pretty }
+  package enum JournalFormat: Hashable, Sendable { case export, verbose }
 
   private(set) var lineMap = LineMap()
   /// The number of the current line, and of the line with the latest message.
@@ -30,8 +25,6 @@ package struct JournaldDecoder: Sendable {
   private var fields: [(name: [UInt8], value: [UInt8])] = []
   /// Whether the last field is the message, which may go on in the next lines.
   private var isMessage = false
-  /// The JSON text of the current entry so far.
-  private var document: [UInt8] = []
 
   /// The journal fields to retain: message, pod or host and time.
   private static let kept: Set<String> = [
@@ -49,7 +42,6 @@ package struct JournaldDecoder: Sendable {
 
   private static let beginnings: [(form: JournalFormat, begins: LineExpression)] = [
     (.export, LineExpression(known: "__CURSOR=")),
-    (.pretty, LineExpression(known: #"\n*+\{\r?\n++\t"__"#)),
     (
       .verbose,
       LineExpression(
@@ -97,10 +89,6 @@ package struct JournaldDecoder: Sendable {
         // Continuation lines of a value are indented further.
         fields[fields.count - 1].value += [0x0A] + rest
       }
-    case .pretty:
-      document += line
-      if line.starts(with: "\t\"MESSAGE\"".utf8) { messageLine = lineNumber }
-      if line.first == UInt8(ascii: "}") { endEntry(&out) }
     }
     return behind
   }
@@ -137,12 +125,8 @@ package struct JournaldDecoder: Sendable {
 
   /// Writes the entry as one line of JSON.
   private mutating func endEntry(_ out: inout [UInt8]) {
-    if !document.isEmpty || !fields.isEmpty { lineMap.append(source: messageLine) }
-    if !document.isEmpty {
-      out += document + [0x0A]
-      document = []
-    }
     guard !fields.isEmpty else { return }
+    lineMap.append(source: messageLine)
     for (place, field) in fields.enumerated() {
       out += place == 0 ? "{\"".utf8 : ",\"".utf8
       out += field.name

@@ -1,5 +1,12 @@
 import Primitives
 
+/// Which comes first in a date such as `01/02/2027`.
+package enum DateOrder: Hashable, Sendable {
+  case dayFirst, monthFirst
+  /// Both are the same number in every line.
+  case either
+}
+
 /// A compiled custom line layout that converts matching lines to the Nacos layout.
 ///
 ///     %-5level [%thread] %d{dd/MM/yyyy HH:mm:ss} %logger - %msg%n
@@ -23,7 +30,7 @@ package struct LineFormat: Hashable, Sendable {
   }
 
   private let expression: LineExpression
-  private let columns: [LayoutRegexBuilder.Column]
+  private var columns: [LayoutRegexBuilder.Column]
   /// Matches the columns after the message, if the layout has any.
   private let trail: LineExpression?
   private let target: OutputLayout
@@ -31,6 +38,8 @@ package struct LineFormat: Hashable, Sendable {
   private(set) var zone: LayoutTimeZone?
   /// Whether lines may hold the escape sequences of colours.
   private let hasColours: Bool
+  /// Set if the layout was inferred, and its day and month could also be the other way round.
+  private(set) var dateOrder: DateOrder?
 
   /// Compiles `columns` into a format.
   /// - Throws: `tooLong` if there are more columns than a regular expression can capture.
@@ -60,6 +69,22 @@ package struct LineFormat: Hashable, Sendable {
     var made = self
     if needsZone { made.zone = east.map { LayoutTimeZone(minutes: $0) } }
     return made
+  }
+
+  /// Returns a copy that reads ambiguous dates in the given order.
+  func reading(_ order: DateOrder?) -> LineFormat {
+    guard let dateOrder, let order, order != .either, order != dateOrder else { return self }
+    var made = self
+    made.columns = columns.map { $0 == .day ? .month : $0 == .month ? .day : $0 }
+    made.dateOrder = order
+    return made
+  }
+
+  /// Whether the date of `line` is valid in both orders, and differs between them.
+  func isAmbiguous(_ line: ArraySlice<UInt8>) -> Bool {
+    guard dateOrder != nil else { return false }
+    return Set([DateOrder.dayFirst, .monthFirst].compactMap { reading($0).read(line)?.0.text })
+      .count > 1
   }
 
   /// Whether the message is the last column, so a line can be converted before its end arrives.
@@ -198,9 +223,9 @@ extension LineFormat {
     }
   }
 
-  /// The date formats to try, in order; an ambiguous `05/06/2026` is read day first.
+  /// The date formats to try, in order; those with a number for the day and month in front are tried both ways.
   private static let dates = [
-    "yyyy-MM-dd", "yyyy/MM/dd", "dd/MM/yyyy", "dd-MM-yyyy", "dd.MM.yyyy", "MM/dd/yyyy",
+    "yyyy-MM-dd", "yyyy/MM/dd", "dd/MM/yyyy", "dd-MM-yyyy", "dd.MM.yyyy",
     "dd MMM yyyy", "dd/MMM/yyyy", "dd-MMM-yyyy", "yyyy-MMM-dd", "yyyy.MM.dd", "yyyyMMdd",
     "yyyy年MM月dd日",
   ]
@@ -210,7 +235,13 @@ extension LineFormat {
     let stamps = days.map { "\($0)HH:mm:ss" } + ["dd/MM/yy HH:mm:ss:SSS z", "UNIX_MILLIS"]
     // Programs in Go put tabs between the columns.
     let tabbed = "%d{yyyy-MM-dd HH:mm:ss}%notEmpty{%d{XXX}}\t%-5level\t%msg%n"
-    return [LineFormat(known: tabbed, .columns)] + stamps.compactMap { try? around($0, .columns) }
+    let dated = stamps.flatMap { stamp -> [LineFormat] in
+      guard var format = try? around(stamp, .columns) else { return [] }
+      guard stamp.hasPrefix("dd"), !stamp.contains("MMM") else { return [format] }
+      format.dateOrder = .dayFirst
+      return [format, format.reading(.monthFirst)]
+    }
+    return [LineFormat(known: tabbed, .columns)] + dated
       + [try? around("HH:mm:ss", .timed)].compactMap(\.self)
   }()
 

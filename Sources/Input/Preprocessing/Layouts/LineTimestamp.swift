@@ -55,11 +55,18 @@ struct LineTimestamp {
       zone = east
       local = Int64(sinceEpoch) + Int64(east) * 60_000
     }
-    RFC3339.append(local, to: &text)
-    text.removeLast()
+    text = Self.text(of: local)
     // A leap second may end the year 9999.
     guard text.count == 23 else { return nil }
+  }
+
+  /// Writes a local time as Nacos does.
+  static func text(of local: Int64) -> [UInt8] {
+    var text: [UInt8] = []
+    RFC3339.append(local, to: &text)
+    text.removeLast()
     (text[10], text[19]) = (0x20, UInt8(ascii: ","))
+    return text
   }
 
   /// Parses `+08:00`, `Z` or `GMT-3` as minutes east of UTC; returns nil for an ambiguous name such as `CST`.

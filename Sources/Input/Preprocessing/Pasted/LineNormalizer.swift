@@ -242,7 +242,7 @@ package struct LineNormalizer: ~Copyable {
       "logs", "log", "bin", "access", "tomcat", "nacos", "home", ".", "..",
     ]
     let name = file.split(separator: "/").dropLast().last { !common.contains($0) }
-    guard let name, JSONLogLine.isName(Array(name.utf8)) else { return nil }
+    guard let name, ExportRecord.isName(Array(name.utf8)) else { return nil }
     return String(name)
   }
 

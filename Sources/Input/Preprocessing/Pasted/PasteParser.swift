@@ -137,7 +137,7 @@ package struct PasteParser: ~Copyable {
   }
 
   /// Whether the document is a response with a harmless `message` and a failure in another field.
-  private func hidesFailure(_ found: [JSONLogLine]) -> Bool {
+  private func hidesFailure(_ found: [ExportRecord]) -> Bool {
     found.allSatisfy {
       $0.level.isEmpty && !$0.isWhole && !knowledge.recognizes($0.text)
         && !ErrorHeuristics.reportsFailure($0.message[...])

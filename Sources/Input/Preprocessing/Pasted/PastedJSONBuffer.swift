@@ -16,7 +16,7 @@ struct PastedJSONBuffer {
     /// The document is incomplete.
     case open
     /// The document is complete and contains these log lines.
-    case whole([JSONLogLine])
+    case whole([ExportRecord])
     /// The document is complete, and is the answer to a request rather than an export of log lines.
     case answer(compactText: [UInt8])
     /// The text is not JSON, or contains no log lines.
@@ -66,7 +66,7 @@ struct PastedJSONBuffer {
         continue
       }
       text += content
-      let found = JSONLogLine.all(in: text[...])
+      let found = ExportScanner.records(in: text)
       if lines.count > 1, let text = answer(found) { return .answer(compactText: text) }
       return found.isEmpty ? .none : .whole(found)
     }
@@ -88,7 +88,7 @@ struct PastedJSONBuffer {
   }
 
   /// The compact text if the document is one object with a status, in which no message has a level or a timestamp of its own.
-  private func answer(_ found: [JSONLogLine]) -> [UInt8]? {
+  private func answer(_ found: [ExportRecord]) -> [UInt8]? {
     guard found.count <= 1, found.allSatisfy({ $0.level.isEmpty && !$0.isWhole }) else {
       return nil
     }

@@ -187,6 +187,7 @@ extension PastedLineExtractor {
     let start = match(PastedLineExtractor.marks, line).map { Int($0.end) } ?? 0
     var text: [UInt8] = []
     guard let format = LineFormat.inferred(from: line[start...]),
+      !format.isAmbiguous(line[start...]),
       format.rewrite(line[start...], into: &text)
     else { return nil }
     return text

@@ -183,7 +183,7 @@ struct PastedLineExtractor: ~Copyable {
     var (front, text): ([UInt8], [UInt8]) = ([], line)
     for _ in 0..<CollectorFormat.maxLayers {
       let wrapper = CollectorFormat(around: text[...])
-      if wrapper != .docker, let object = JSONLogLine(text[...]), !object.message.isEmpty {
+      if wrapper != .docker, let object = ExportRecord(text[...]), !object.message.isEmpty {
         front += PastedLineExtractor.front(ofObject: text)
         text = self.text(of: object)
       } else if let wrapper, let inner = wrapper.text(of: text) {
@@ -199,7 +199,7 @@ struct PastedLineExtractor: ~Copyable {
   }
 
   /// Returns the log text of a JSON object, omitting the date if only the bare message matches a pattern.
-  func text(of object: JSONLogLine) -> [UInt8] {
+  func text(of object: ExportRecord) -> [UInt8] {
     let isBare = !knowledge.recognizes(object.text) && knowledge.recognizes(object.bare)
     return isBare ? object.bare : object.text
   }

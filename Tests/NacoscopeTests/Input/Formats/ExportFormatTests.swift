@@ -16,6 +16,12 @@ struct ExportFormatTests {
       ("@timestamp,@message,@logStream\n", #"2025-03-04 01:00:01.300,"$LINE",reg/$N"#),
       ("timestamp,source,message\n", #"2025-03-04T01:00:01.300Z,reg-$N,"$LINE""#),
       ("", #"{"__tag__:__hostname__":"reg-$N","content":"$LINE"}"#),
+      ("sep=;\nhost;message;\n", #"reg-$N;"$LINE";"#),
+      ("Nacos logs\n\nhost, message\n", #"reg-$N, "$LINE""#),
+      (
+        "```json\n", #"{"hits":{"hits":[{"fields":{"host.name":["reg-$N"],"message":["$LINE"]}}]}}"#
+      ),
+      ("", #"{"preview":false,"result":{"host":"reg-$N","_raw":"$LINE"}}"#),
       ("", "reg-$N: $LINE"), ("", "infra_registry.$N.k2j4h5@reg-$N    | $LINE"),
     ])
   func hosts(header: String, row: String) throws {

@@ -11,6 +11,10 @@ struct CSVDecoder {
   struct Dialect: Hashable, Sendable {
     var separator: UInt8
     var hasNames: Bool
+    /// The number of lines above the titles, such as a heading or Excel's `sep=;`.
+    var preamble = 0
+    /// Whether a space follows each separator.
+    var isSpaced = false
   }
 
   private(set) var lineMap = LineMap()
@@ -25,18 +29,12 @@ struct CSVDecoder {
 
   init(_ form: Dialect) { self.form = form }
 
-  /// Matches a header row with a message column, and captures the separator.
-  ///
-  /// Alone on its line, a Chinese title is more likely the caption of a paste.
+  /// Matches a row of titles, and captures the separator.
   private static let header: LineExpression = {
-    let chinese = JSONLogLine.chineseColumns["message", default: []].joined(separator: "|")
-    let english = #"(?i:(?:_source\.)?(?:@?message|msg|log|line|content|__content__|_raw|body))"#
-    let title = #""?[A-Za-z_@\x80-\xFF][\w@.: \x80-\xFF-]*+"?"#
-    return LineExpression(
-      known: #"(?:\xEF\xBB\xBF)?+(?!(?:\#(chinese))\r?$)"#
-        + #"(?=(?:.*[,;\t])?"?(?:\#(english)|\#(chinese))"?(?:[,;\t]|\r?$))"#
-        + #"\#(title)(?:([,;\t])\#(title))*\r?$"#)
+    let title = #" *+"?[A-Za-z_@\x80-\xFF][\w@.:/ \x80-\xFF-]*+"? *+"#
+    return LineExpression(known: #"\#(title)(?:([,;\t])(?:\#(title))?)*\r?$"#)
   }()
+  private static let maxPreamble = 5
   /// Matches a quoted log line, or an access log line with doubled quotes.
   private static let quoted = LineExpression(
     known: #"(?:\xEF\xBB\xBF)?(?:"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}[ |](?:[^"]|"")*+"\r?$"#
@@ -46,8 +44,44 @@ struct CSVDecoder {
   static func form(of head: ArraySlice<UInt8>) -> Dialect? {
     let line = head.prefix { $0 != 0x0A }
     if quoted.match(line) != nil { return Dialect(separator: 0x0A, hasNames: false) }
-    guard let names = header.match(line), line.endIndex < head.endIndex else { return nil }
-    return Dialect(separator: names[1].map { line[$0.lowerBound] } ?? 0x0A, hasNames: true)
+    return titles(in: head).flatMap { $0.roles.contains(.message) ? $0.form : nil }
+  }
+
+  /// Finds the row of titles, and returns the roles of its columns.
+  static func titles(in head: ArraySlice<UInt8>) -> (form: Dialect, roles: Set<ExportFields.Role>)?
+  {
+    var rest = head.trimmingPrefix(InvisibleCharacters.byteOrderMark)
+    for preamble in 0...maxPreamble {
+      guard let end = rest.firstIndex(of: 0x0A), rest.first?.isDigit == false else { return nil }
+      let line = rest[..<end]
+      rest = rest[end...].dropFirst()
+      guard let names = header.match(line) else { continue }
+      let separator = names[1].map { line[$0.lowerBound] } ?? 0x0A
+      let titles = line.filter { $0 != 0x22 && $0 != 0x0D }.split(separator: separator)
+      let roles = Set(fieldNames(titles.map(Array.init)).compactMap(ExportFields.role))
+      // One known word is more likely the caption of a paste, if it is Chinese or follows other text.
+      guard
+        roles.count > 1
+          || preamble == 0 && roles == [.message]
+            && (titles.count > 1 || ByteSearch.isASCII(line.span))
+      else { continue }
+      let isSpaced = titles.count > 1 && titles[1].first == 0x20
+      return (
+        Dialect(separator: separator, hasNames: true, preamble: preamble, isSpaced: isSpaced), roles
+      )
+    }
+    return nil
+  }
+
+  private static func fieldNames(_ titles: [[UInt8]]) -> [[UInt8]] {
+    var names = titles.map {
+      let title = $0.trimmingPrefix(InvisibleCharacters.byteOrderMark).drop { $0 == 0x20 }
+      return Array(PastedLineExtractor.trimmed(title).trimmingPrefix("_source.".utf8))
+    }
+    // Graylog calls the host `source`; elsewhere that is a file, a class or `stdout`.
+    let (graylog, host) = (["timestamp", "source"].map { Array($0.utf8) }, Array("host".utf8))
+    if names.starts(with: graylog), !names.contains(host) { names[1] = host }
+    return names
   }
 
   /// Returns one line for each row that this chunk completes; `isLast` marks the end of the input.
@@ -77,6 +111,7 @@ struct CSVDecoder {
     if byte == 0x0A { line += 1 }
     switch byte {
     case 0x0D: break
+    case 0x20 where form.isSpaced && !isQuoted && cells[cells.count - 1].isEmpty: break
     case 0x0A where !isQuoted: endRow(&out)
     case form.separator where !isQuoted: cells.append([])
     default: cells[cells.count - 1].append(byte)
@@ -86,16 +121,15 @@ struct CSVDecoder {
   private mutating func endRow(_ out: inout [UInt8]) {
     defer { (cells, rowLine) = ([[]], line) }
     if form.hasNames { lineMap.append(source: rowLine) }
-    if !form.hasNames || cells == [[]] {
+    if !form.hasNames {
       out += cells[0]
+    } else if rowLine <= form.preamble || cells == [[]] || cells == [Array("```".utf8)] {
+      // The line stays empty.
     } else if let names {
       let members = zip(names, cells).map { CSVDecoder.string($0) + [0x3A] + CSVDecoder.string($1) }
       out += [0x7B] + members.joined(separator: [0x2C]) + [0x7D]
     } else {
-      let titles = cells.map {
-        String(decoding: $0.trimmingPrefix(InvisibleCharacters.byteOrderMark), as: UTF8.self)
-      }
-      names = JSONLogLine.memberNames(ofColumns: titles).map { Array($0.utf8) }
+      names = Self.fieldNames(cells)
     }
     out.append(0x0A)
   }
