@@ -126,15 +126,15 @@ commands:
   collect:
     operands: 'SOURCE…'
     least: 1
-    examples: ['collect ''k8s://prod/nacos-*'' -o logs.tar.gz', 'collect incident/ --redact -o logs.tar.gz']
+    examples: ['collect ''k8s://prod/nacos-*'' -o logs.tar.gz', 'collect incident/ -o logs.tar.gz']
     says: {en: 'keep the logs of all nodes in one archive', zh: '把所有节点的日志保存为一个归档'}
     details:
       en: |-
-        Writes the logs into the .tar.gz file of -o, with one directory per node, the answers of a nacos:// source, and a manifest. 'nacoscope FILE.tar.gz' reads it. The logs keep their passwords and tokens unless you add --redact.
+        Writes the logs into the .tar.gz file of -o, with one directory per node, the answers of a nacos:// source, and a manifest. 'nacoscope FILE.tar.gz' reads it. Known forms of passwords and tokens are removed unless you add --no-redact, and only you can read the file.
 
         {source}
       zh: |-
-        把日志写入 -o 指定的 .tar.gz 文件，每个节点一个目录，并附 nacos:// 来源的应答和清单。可用 'nacoscope FILE.tar.gz' 读取。除非加上 --redact，日志中的密码和令牌会原样保留。
+        把日志写入 -o 指定的 .tar.gz 文件，每个节点一个目录，并附 nacos:// 来源的应答和清单。可用 'nacoscope FILE.tar.gz' 读取。已知形式的密码和令牌会被去除（加上 --no-redact 则保留），且该文件仅你本人可读。
 
         {source}
   explain:
@@ -284,13 +284,13 @@ options:
     mask:
       takes: {choice: [addresses]}
       commands: [analyze, status, sync, heartbeats, follow, trace, events, explain]
-      says: {en: 'replace each address with a pseudonym, the same one everywhere', zh: '用代号代替地址，同一地址的代号处处相同'}
+      says: {en: 'replace addresses and host names with consistent pseudonyms', zh: '用代号代替地址和主机名，代号处处一致'}
     redact:
       negatable: true
       commands: [analyze, status, sync, heartbeats, follow, trace, events, collect, explain]
       says:
-        en: 'show tokens, passwords and secrets in cited lines; collect keeps them unless you add --redact'
-        zh: '引用日志时保留其中的令牌、密码和密钥；collect 默认保留，加上 --redact 才去除'
+        en: 'keep tokens, passwords and secrets in cited lines and collected logs'
+        zh: '在引用和收集的日志中保留令牌、密码和密钥'
   input:
     cluster:
       takes: {text: 'FILE'}

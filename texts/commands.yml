@@ -166,7 +166,7 @@ FetchWords:
     en: 'files packed (logs and cluster.conf): {packed}; other files left out: {others}; manifest.json lists both'
     zh: '已收入 {packed} 个文件（日志和 cluster.conf），另有 {others} 个文件未收入；详见 manifest.json'
   nothingCollected: {en: 'no log was found, so no file was written', zh: '没有找到日志，未写出文件'}
-  secrets: {en: 'the logs may contain passwords and tokens; add --redact to remove them', zh: '日志中可能含有密码和令牌；加上 --redact 可将其去除'}
+  secrets: {en: 'the logs may contain passwords and tokens; leave out --no-redact to remove them', zh: '日志中可能含有密码和令牌；去掉 --no-redact 可将其去除'}
 
 # Errors of a `nacos+k8s://` source.
 ProxyWords:

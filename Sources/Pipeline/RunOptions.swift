@@ -163,29 +163,6 @@ extension RunOptions {
 }
 
 extension RunOptions {
-  /// Returns up to 64 KiB of the oldest log lines, from which `--mask addresses` derives its key.
-  ///
-  /// Every command gets the same lines, even after the logs have grown.
-  package func oldestLines(_ patterns: ExtractionPlan) -> [UInt8] {
-    let maxBytes = 64 * 1024
-    let found = discovery(patterns)
-    func begin(_ stream: DiscoveredStream) -> Int64 { stream.files.first?.firstTimestamp ?? .max }
-    var lines: [UInt8] = []
-    for stream in found.nodes.flatMap(\.streams).sorted(by: { begin($0) < begin($1) })
-    where lines.count < maxBytes {
-      RawRecordReader.read(stream) { batch in
-        for record in batch.records {
-          lines += batch.buffer[record.bytes.indices]
-        }
-        return lines.count < maxBytes
-      }
-    }
-    if lines.isEmpty {
-      lines = found.transcripts.flatMap(\.exchanges).flatMap(\.responses).flatMap(\.body)
-    }
-    return Array(lines.prefix(maxBytes))
-  }
-
   /// Whether `--only` and `--skip` allow the findings from the answers of the nodes.
   package var reportsDifferences: Bool {
     let rule = Rule.listsDiffer.rawValue

@@ -107,7 +107,7 @@ enum FetchWords {
   static var `noArchive`: Bilingual { Bilingual("collect needs one -o FILE whose name ends in .tar.gz", "collect 需要一个 -o FILE，文件名以 .tar.gz 结尾") }
   static func `collected`(packed: some CustomStringConvertible, others: some CustomStringConvertible) -> Bilingual { Bilingual("files packed (logs and cluster.conf): \(packed); other files left out: \(others); manifest.json lists both", "已收入 \(packed) 个文件（日志和 cluster.conf），另有 \(others) 个文件未收入；详见 manifest.json") }
   static var `nothingCollected`: Bilingual { Bilingual("no log was found, so no file was written", "没有找到日志，未写出文件") }
-  static var `secrets`: Bilingual { Bilingual("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
+  static var `secrets`: Bilingual { Bilingual("the logs may contain passwords and tokens; leave out --no-redact to remove them", "日志中可能含有密码和令牌；去掉 --no-redact 可将其去除") }
 }
 
 enum ProxyWords {

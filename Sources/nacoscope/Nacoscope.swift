@@ -76,6 +76,9 @@ enum Nacoscope {
     try options.status?.checkTerminal(options, processEnvironment)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
     // The key is random until the logs are available.
+    for name in options.sources.compactMap({ RemoteSource($0.location)?.name }) {
+      options.mask?.learn(host: name)
+    }
     processEnvironment.mask = options.mask
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
       if options.follows {
@@ -103,9 +106,7 @@ enum Nacoscope {
     case "follow": return try FollowCommand.run(options, processEnvironment, engine)
     case "trace": return try TraceCommand.run(options, processEnvironment, engine)
     case "events": return try EventsCommand.run(options, processEnvironment, engine)
-    case "collect":
-      return try CollectCommand.run(
-        options, redacts: parsed.isOn("redact"), processEnvironment, engine)
+    case "collect": return try CollectCommand.run(options, processEnvironment, engine)
     case "mcp": return try MCPServer(parsed.operands, processEnvironment, engine).run()
     case "verify": return try VerifyCommand.run(options, processEnvironment, engine)
     case "diff": return DiffCommand.run(options, processEnvironment)

@@ -28,7 +28,7 @@ class PipelineEngine: AnalysisEngine {
       }
       options.inputCopy = plan.input.copy
     }
-    return AddressMask(logs: plan.oldestLines(patterns.plan))
+    return plan.mask(patterns.plan)
   }
 
   func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)

@@ -9,9 +9,9 @@ struct CSVTests {
   static let cells: [(text: String, cell: String)] = [
     ("orders", "orders"), ("", ""), ("a b", "a b"), ("a,b", "\"a,b\""),
     ("a\"b", "\"a\"\"b\""), ("=1+1", "'=1+1"), ("+1", "'+1"), ("-1", "'-1"),
-    ("@SUM(A1)", "'@SUM(A1)"), ("\tx", "'\tx"), ("\rx", "\"'\rx\""),
+    ("@SUM(A1)", "'@SUM(A1)"), ("\tx", #"\tx"#), ("\rx", #"\rx"#), ("\u{1B}[2J", #"\x1b[2J"#),
     ("=cmd|' /C calc'!A0", "'=cmd|' /C calc'!A0"), ("=A1,B1", "\"'=A1,B1\""),
-    ("a\nb", "\"a\nb\""), ("1-2", "1-2"), ("'=1", "'=1"),
+    ("a\nb", #"a\nb"#), ("1-2", "1-2"), ("'=1", "'=1"),
   ]
 
   @Test("quoted by RFC 4180, never a formula", arguments: cells.indices)

@@ -69,18 +69,14 @@ package enum Escaping {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// One cell of a CSV file: quoted where it has to be (RFC 4180), and never a formula.
+  /// One cell of a CSV file: without control characters, quoted where it has to be (RFC 4180), and never a formula.
   ///
-  /// A cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return gets a `'` in front, so that a spreadsheet takes
-  /// it for text. Source: OWASP, "CSV Injection".
+  /// A cell that begins with `=`, `+`, `-` or `@` gets a `'` in front, so that a spreadsheet takes it for text. Source:
+  /// OWASP, "CSV Injection".
   package static func csv(_ text: String) -> String {
-    var cell = text
-    if let first = text.unicodeScalars.first, "=+-@\t\r".unicodeScalars.contains(first) {
-      cell = "'" + text
-    }
-    let needsQuotes = cell.utf8.contains { byte in
-      byte == UInt8(ascii: ",") || byte == UInt8(ascii: "\"") || byte == 0x0A || byte == 0x0D
-    }
+    var cell = visible(text)
+    if let first = cell.utf8.first, "=+-@".utf8.contains(first) { cell = "'" + cell }
+    let needsQuotes = cell.utf8.contains { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "\"") }
     guard needsQuotes else { return cell }
     let quote: Unicode.Scalar = "\""
     return "\"\(String(cell.unicodeScalars.replacing([quote], with: [quote, quote])))\""

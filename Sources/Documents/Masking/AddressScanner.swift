@@ -69,7 +69,7 @@ enum AddressScanner {
     return found
   }
 
-  /// Parses an IPv4 address at `start`: exactly four numbers up to 255, separated by dots or, in host names, dashes.
+  /// Parses an IPv4 address at `start`: exactly four numbers up to 255, separated by dots or, in names, `-` or `_`.
   private static func dottedAddress(_ bytes: [UInt8], _ start: Int) -> AddressMatch? {
     guard bytes[start].isDigit else { return nil }
     var i = start
@@ -84,9 +84,9 @@ enum AddressScanner {
       }
       guard i > first, i - first < 4, number < 256 else { return nil }
       value = value << 8 | number
-      if part == 0, i < bytes.count, bytes[i] == UInt8(ascii: "-") { separator = bytes[i] }
+      if part == 0, i < bytes.count, "-_".utf8.contains(bytes[i]) { separator = bytes[i] }
       // Dates and times have leading zeros, addresses have none.
-      if separator == UInt8(ascii: "-"), bytes[first] == 0x30, i > first + 1 { return nil }
+      if separator != UInt8(ascii: "."), bytes[first] == 0x30, i > first + 1 { return nil }
       if part < 3 {
         guard i < bytes.count, bytes[i] == separator else { return nil }
         i += 1
@@ -94,7 +94,7 @@ enum AddressScanner {
     }
     if i + 1 < bytes.count, bytes[i] == separator, bytes[i + 1].isDigit { return nil }
     let address = Address(dotted: value)
-    guard separator == UInt8(ascii: "-") else {
+    guard separator != UInt8(ascii: ".") else {
       return AddressMatch(range: start..<i, address: address)
     }
     if start > 1, bytes[start - 1] == separator, bytes[start - 2].isDigit { return nil }

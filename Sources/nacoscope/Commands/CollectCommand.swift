@@ -7,7 +7,7 @@ import Outputs
 /// `nacoscope collect SOURCE… -o FILE.tar.gz`: keeps the logs in one archive, with a manifest.
 enum CollectCommand {
   static func run(
-    _ options: Options, redacts: Bool, _ processEnvironment: ProcessEnvironment,
+    _ options: Options, _ processEnvironment: ProcessEnvironment,
     _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     let (found, file) = (try engine.files(options, processEnvironment), options.files[0])
@@ -17,7 +17,7 @@ enum CollectCommand {
     }
     do {
       let logs = try LogArchiveWriter(
-        found, redacts: redacts, place: processEnvironment.spoolLocation,
+        found, redacts: options.redacts, place: processEnvironment.spoolLocation,
         now: processEnvironment.now)
       for one in logs.errors { say(RunWords.at(place: one.source, reason: one.words)) }
       for one in registry?.failures ?? [] {
@@ -33,7 +33,7 @@ enum CollectCommand {
         processEnvironment.printError(FetchWords.nothingCollected)
         return .incomplete
       }
-      let packed = try logs.finish(manifest: manifest(logs, options, redacts, processEnvironment))
+      let packed = try logs.finish(manifest: manifest(logs, options, processEnvironment))
       var isWhole = false
       try file.replace { write throws(OutputError) in
         do throws(SystemError) { isWhole = try packed.forEachChunk(write) } catch {
@@ -46,7 +46,7 @@ enum CollectCommand {
       if hasLogs {
         let count = logs.members.count - (registry == nil ? 0 : 1) - (options.pods == nil ? 0 : 1)
         say(FetchWords.collected(packed: count, others: logs.excluded.count))
-        if !redacts { say(FetchWords.secrets) }
+        if !options.redacts { say(FetchWords.secrets) }
       }
       let isComplete = isWhole && logs.errors.isEmpty && registry?.isComplete != false
       return isComplete ? .finished : .incomplete
@@ -60,13 +60,13 @@ enum CollectCommand {
 
   /// Builds the archive's JSON manifest (schema `nacoscope.collection/1`).
   private static func manifest(
-    _ logs: LogArchiveWriter, _ options: Options, _ redacts: Bool,
+    _ logs: LogArchiveWriter, _ options: Options,
     _ processEnvironment: ProcessEnvironment
   ) -> [UInt8] {
     JSONWriter.document("nacoscope.collection/1", Redactor(RenderOptions())) { json in
       json.member("tool", Nacoscope.version)
       json.member("at", RFC3339.text(processEnvironment.now * 1_000))
-      json.member("redacted", redacts)
+      json.member("redacted", options.redacts)
       let sources =
         options.sources.map { ($0.node, processEnvironment.absolutePath($0.location)) }
         + (options.api?.entries ?? []).map { ($0.node, $0.typed) }

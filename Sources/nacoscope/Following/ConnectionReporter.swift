@@ -62,7 +62,7 @@ struct ConnectionReporter {
     var finding = Facts.Finding.lostConnection(
       to: InputText(connection.node), during: Facts.Interval(from: connection.since, to: wall),
       isOver: change.isOver)
-    // Outputs do not mask ids, and the node may be named after its address.
+    // Outputs do not mask ids, and the node may be named after its address or host.
     if let mask = session.processEnvironment.mask {
       finding.id = finding.id.replacing(connection.node, with: mask.apply(connection.node))
     }

@@ -195,9 +195,11 @@ final class AtomicFileWriter {
     let flags =
       isSpecial
       ? O_WRONLY | O_CLOEXEC : O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW
-    descriptor = unsafe open(temporary, flags, mode_t(0o666))
+    // An archive has whole logs, so it is for its owner only, even if it replaces a file that was not.
+    let isPrivate = file.kind == .archive
+    descriptor = unsafe open(temporary, flags, isPrivate ? 0o600 : 0o666)
     guard descriptor >= 0 else { throw OutputError(path: path, number: errno) }
-    if let mode = file.mode, !isSpecial { fchmod(descriptor, mode & 0o7777) }
+    if let mode = isPrivate ? 0o600 : file.mode, !isSpecial { fchmod(descriptor, mode & 0o7777) }
   }
 
   /// Appends bytes; false when nobody reads the pipe any more.

@@ -73,9 +73,8 @@ struct HelpTests {
               --expect offline|online
                                       exit with 0 only if the instance has this state everywhere
               --settle SECONDS        the state of --expect must have held this long
-              --mask addresses        replace each address with a pseudonym, the same one everywhere
-              --no-redact             show tokens, passwords and secrets in cited lines; collect keeps them
-                                      unless you add --redact
+              --mask addresses        replace addresses and host names with consistent pseudonyms
+              --no-redact             keep tokens, passwords and secrets in cited lines and collected logs
 
         Input:
               --cluster FILE          read the name and the nodes of the cluster from a YAML file, instead
@@ -230,9 +229,8 @@ struct HelpTests {
                                       exit with 1 if a task or a finding is at least this severe (default:
                                       warning)
               --ignore-healed         do not exit with 1 for problems that are over
-              --mask addresses        replace each address with a pseudonym, the same one everywhere
-              --no-redact             show tokens, passwords and secrets in cited lines; collect keeps them
-                                      unless you add --redact
+              --mask addresses        replace addresses and host names with consistent pseudonyms
+              --no-redact             keep tokens, passwords and secrets in cited lines and collected logs
 
         Input:
               --cluster FILE          read the name and the nodes of the cluster from a YAML file, instead

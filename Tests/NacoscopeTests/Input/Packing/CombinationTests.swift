@@ -20,7 +20,7 @@ struct CombinationTests {
       """
       mkdir node; in_layout >node/naming-server.log; iconv -t UTF-16 cluster/node2/naming-push.log >push
       xz <push >node/naming-push.log.xz
-      nacoscope collect node -o a.tgz
+      nacoscope collect node --no-redact -o a.tgz
       tar xOf a.tgz node/naming-server.log | cmp - node/naming-server.log
       tar xOf a.tgz node/naming-push.log | cmp - push
       nacoscope collect node --redact --force -o a.tgz
@@ -63,6 +63,15 @@ struct CombinationTests {
       [ -n "$(cited $log)" ]; [ "$(cited $log)" = "$(cited naming-server.log)" ]
       traced() { nacoscope trace orders $1 | grep -oP 'log:\K\d+' | while read -r n; do sed -n ${n}p $1; done | sort; }
       [ -n "$(traced $log)" ]; [ "$(traced $log)" = "$(traced naming-server.log)" ]
+      """#),
+    ShellCase(
+      "the pages of an export are cited by their own lines, and their overlap counts once",
+      #"""
+      grep ^2026 $log | sed 's/["\\]/\\&/g; s/.*/{"host":"n1","message":"&"}/' >all.json
+      mkdir pages; sed -n '1~2p' all.json | tac >pages/1.json; (sed -n '2~2p' all.json; head -1 all.json) >pages/2.json
+      cited() { nacoscope events $1 | grep -oP '"file":"\K[^"]+|"line":\K\d+' | xargs -n 2 | while read -r f n; do sed -n ${n}p ${f#"${PWD##*/}"/}; done | sort; }
+      [ -n "$(cited all.json)" ]; [ "$(cited all.json)" = "$(cited pages)" ]
+      nacoscope pages -o report.json --fail-on never; exits 0 nacoscope verify report.json; never_said 'other files'
       """#),
     ShellCase("UTF-16 keeps the pods", "interleaved | iconv -t UTF-16 | has_three_nodes"),
     ShellCase(
