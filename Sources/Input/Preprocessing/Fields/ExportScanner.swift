@@ -165,7 +165,8 @@ final class ExportScanner {
   private func shortValue() -> ArraySlice<UInt8>? {
     guard peek() != nil else { return nil }
     var scanner = JSONScanner(from: at, to: buffer.count, .lenient)
-    guard let range = try? scanner.value(in: buffer.span) else { return nil }
+    let bytes = buffer
+    guard let range = try? scanner.value(in: bytes.span) else { return nil }
     at = range.upperBound
     return buffer[range]
   }
@@ -174,7 +175,8 @@ final class ExportScanner {
 
   /// The rest of the current line, if it ends within the buffer.
   private func currentLine() -> ArraySlice<UInt8>? {
-    let end = ByteSearch.find(0x0A, in: buffer.span, from: at) ?? (hasEnded ? buffer.count : nil)
+    let bytes = buffer
+    let end = ByteSearch.find(0x0A, in: bytes.span, from: at) ?? (hasEnded ? buffer.count : nil)
     return end.map { buffer[at..<$0] }
   }
 
@@ -203,12 +205,11 @@ final class ExportScanner {
   }
 
   private func line(at index: Int) -> Int {
-    while let end = ByteSearch.find(
-      0x0A, in: buffer.span.extracting(..<max(index, position.index)), from: position.index)
-    {
-      position = (end + 1, position.line + 1)
+    guard index > position.index else { return position.line }
+    let count = unsafe buffer[position.index..<index].withUnsafeBytes {
+      unsafe ByteSearch.count(0x0A, in: $0)
     }
-    position.index = max(index, position.index)
+    position = (index, position.line + count)
     return position.line
   }
 
