@@ -55,7 +55,7 @@ Because:
   versionKeepsInstancesApart:
     en: 'this version stores each instance separately: parallel changes cannot overwrite each other'
     zh: '该版本按实例分别存储，并发变更不会互相覆盖'
-  peerInstalledCopy: {en: 'the node got the old copy from another node just before it listed the instance again', zh: '该节点在重新列出实例之前从其他节点取回了旧副本'}
+  peerInstalledCopy: {en: 'the node got the old copy from another node just before it listed the instance again', zh: '该节点在重新返回实例之前从其他节点取回了旧副本'}
   backWithoutRequest: {en: 'it came back, and no registration or heartbeat explains that', zh: '实例重新出现，但找不到对应的注册或心跳'}
   anotherAtTheAddress:
     en: 'the address is listed again, but several instances share it, and the lines of a gRPC client do not name the port'

@@ -101,11 +101,11 @@ commands:
     says: {en: 'show the log lines of all nodes about one instance, service, client or minute', zh: '列出某个实例、服务、客户端或某一分钟在所有节点上的日志'}
     details:
       en: |-
-        WHAT is an IP (of an instance, a client, a node or a caller), an ip:port, a service, a group, a client id or a minute. Write a minute in the time of the logs: '2026-05-20 21:24', or 21:24 for every day. WHAT can also come last. If no event matches WHAT, trace searches the text of all lines. The result is plain text.
+        WHAT is an IP (of an instance, a client, a node or a caller), an ip:port, a service, a group, a client id, the name of a node or a minute. Write a minute in the time of the logs: '2026-05-20 21:24', or 21:24 for every day. WHAT can also come last. If no event matches WHAT, trace searches the text of all lines. The result is plain text.
 
         {source}
       zh: |-
-        WHAT 是 IP（实例、客户端、节点或请求方）、ip:port、服务、分组、客户端 id，或某一分钟，写法与日志相同：'2026-05-20 21:24'，或每天的 21:24。WHAT 也可以写在最后。没有相关事件时，在所有日志行中查找。结果为纯文本。
+        WHAT 是 IP（实例、客户端、节点或请求方）、ip:port、服务、分组、客户端 id、节点名，或某一分钟，写法与日志相同：'2026-05-20 21:24'，或每天的 21:24。WHAT 也可以写在最后。没有相关事件时，在所有日志行中查找。结果为纯文本。
 
         {source}
   events:

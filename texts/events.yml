@@ -234,7 +234,7 @@ client-add:
   shows: transfer
   once:
     en: 'This node lists what that copy has, whatever was deleted here.'
-    zh: '本节点按该副本列出实例，无论此前在这里删除过什么。'
+    zh: '本节点按该副本返回实例，无论此前在这里删除过什么。'
   repeats:
     en: 'Copies keep arriving, and each replaces the data here. An instance that the sender still has comes back after a deletion on this node.'
     zh: '副本持续到达，每次都覆盖本地数据。只要发送方仍有该实例，在本节点删除后它还会回来。'
@@ -434,7 +434,7 @@ distro-start:
   shows: transfer
   once:
     en: 'A node sends its state after each change. The peer lists what was sent once the result is true.'
-    zh: '节点在每次变更后发送自己的状态。结果为 true 后，对方按所发内容列出实例。'
+    zh: '节点在每次变更后发送自己的状态。结果为 true 后，对方按所发内容返回实例。'
   repeats:
     en: 'The node keeps sending. For one key, that means repeated changes, or retries because the peer''s copy stays different.'
     zh: '节点在持续发送。若是同一个键，说明它反复变化，或因对方副本始终不一致而重试。'
@@ -447,7 +447,7 @@ distro-end:
   shows: transfer
   once:
     en: 'With the result true, the peer has received the state of this node, and lists what was sent.'
-    zh: '结果为 true 时，对方已收到本节点的状态，并按所发内容列出实例。'
+    zh: '结果为 true 时，对方已收到本节点的状态，并按所发内容返回实例。'
   repeats:
     en: 'The sends reach the peer. For one key, so many mean that it keeps changing, or that the peer''s copy stays different.'
     zh: '发送已到达对方。若是同一个键，如此频繁说明它反复变化，或对方副本始终不一致。'

@@ -14,6 +14,7 @@ WordingHeading:
   appendix: {en: 'Appendix', zh: '附录'}
   findings: {en: 'Findings in detail', zh: '问题明细'}
   input: {en: 'Logs and clocks', zh: '日志与时钟'}
+  wrongTime: {en: 'Lists wrong', zh: '列表出错时长'}
   number: {en: 'No.', zh: '序号'}
   incident: {en: 'Incident', zh: '故障'}
   state: {en: 'State', zh: '状态'}
@@ -108,7 +109,6 @@ WordingReport:
   maintenance: {en: 'maintenance {period}', zh: '维护时段 {period}'}
   listsWrong: {en: 'lists wrong {period}', zh: '列表错误时段 {period}'}
   apartFromMain: {en: 'Apart from this incident: {verdict}', zh: '本起故障之外：{verdict}'}
-  allChapters: {en: 'The chapters begin with the worst incident.', zh: '以下各章按危害从大到小排列。'}
   someChapters:
     en: '{count|One has|The worst have} a chapter below; `--incident N` gives any other.'
     zh: '下文按危害从大到小详述其中 {count} 起，其余可用 `--incident N` 查看。'
@@ -383,7 +383,7 @@ WordingSummary:
   causeIs: {en: 'Cause: {what}', zh: '原因：{what}'}
   probableCauseIs: {en: 'Probable cause: {what}', zh: '原因很可能是：{what}'}
   possibleCauseIs: {en: 'Possible cause: {what}', zh: '原因可能是：{what}'}
-  ofIncident: {en: 'Incident {number}. {what}', zh: '第 {number} 起故障。{what}'}
+  ofIncident: {en: 'Incident {number}. {what}', zh: '第 {number} 起故障最严重。{what}'}
   noCause: {en: 'The logs do not show the cause', zh: '日志未显示原因'}
   partlyBecause: {en: '{what}, in part because {cause}', zh: '{what}，原因之一：{cause}'}
   allFailedBecause: {en: 'They failed because {cause}', zh: '失败原因：{cause}'}
@@ -706,7 +706,7 @@ WordingStatusTable:
   consumers: {en: 'CONSUMERS', zh: '消费者'}
   lastChange: {en: 'LAST CHANGE', zh: '最近变更'}
   noWeight: {en: '(weight 0)', zh: '（权重 0）'}
-  listedBy: {en: '{count} of {all} {count|lists|list} it', zh: '{all} 个中 {count} 个仍持有'}
+  listedBy: {en: '{count} of {all} {count|lists|list} it', zh: '{count} 个仍持有（共 {all} 个）'}
   unknownCount: {en: '{count} unknown', zh: '{count} 个未知'}
   by: {en: 'by {who}', zh: '由 {who}'}
   inConsole: {en: 'in the console of {node}', zh: '在 {node} 的控制台操作'}
@@ -761,6 +761,7 @@ WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}
   someNode: {en: 'a node', zh: '某节点'}
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
+  probe: {en: 'On {node}, test with {command}.', zh: '可在 {node} 上用 {command} 测试。'}
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是该实例仍处于注册状态）。'}
   weightUnknown: {en: 'The command sets the weight to {weight}; edit it if yours differs.', zh: '该命令会把权重设为 {weight}；若实际权重不同，请先修改。'}
@@ -1285,6 +1286,8 @@ WordingRootCause:
   receiverNeedsLeader: {en: 'Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} knew no leader of that Raft group for {duration}.', zh: '即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
   stayedListed: {en: 'Why {count} {count|instance|instances} stayed listed ({certainty}):', zh: '{count} 个实例残留的原因（{certainty}）：'}
   wereMissing: {en: 'Why {count} {count|instance was|instances were} missing ({certainty}):', zh: '{count} 个实例缺失的原因（{certainty}）：'}
+  oneStayedListed: {en: 'Why {instance} stayed listed ({certainty}):', zh: '{instance} 残留的原因（{certainty}）：'}
+  oneWasMissing: {en: 'Why {instance} was missing ({certainty}):', zh: '{instance} 缺失的原因（{certainty}）：'}
   removal: {en: 'The removal of {nodes} from the cluster', zh: '{nodes} 退出集群'}
   clientsReturned:
     en: 'The same addresses registered again, so their providers had probably kept running. The logs do not show what blocked them.'
@@ -1425,22 +1428,22 @@ WordingPod:
 
 # The rows of an incident's timeline.
 WordingMilestone:
-  cutOff: {en: '{nodes} loses contact with the other nodes', zh: '{nodes} 与其他节点失联'}
-  cutOffEnds: {en: '{nodes} is in contact with the other nodes again', zh: '{nodes} 与其他节点恢复通信'}
+  cutOff: {en: '{nodes} {nodes|loses|lose} contact with the other nodes', zh: '{nodes} 与其他节点失联'}
+  cutOffEnds: {en: '{nodes} {nodes|is|are} in contact with the other nodes again', zh: '{nodes} 与其他节点恢复通信'}
   link: {en: 'requests between {nodes} begin to fail', zh: '{nodes} 之间的请求开始失败'}
   linkEnds: {en: 'requests between {nodes} work again', zh: '{nodes} 之间的请求恢复正常'}
   peerLost: {en: 'requests between {nodes} and another node begin to fail', zh: '{nodes} 与另一个节点之间的请求开始失败'}
   portClosed: {en: '{nodes} {nodes|stops|stop} getting changes through the blocked port', zh: '端口不通，{nodes} 开始收不到变更'}
   portClosedEnds: {en: '{nodes} {nodes|has|have} caught up', zh: '{nodes} 已追上进度'}
-  paused: {en: '{nodes} stops responding', zh: '{nodes} 停止响应'}
-  pausedEnds: {en: '{nodes} responds again', zh: '{nodes} 恢复响应'}
-  down: {en: '{nodes} stops', zh: '{nodes} 停止运行'}
-  left: {en: '{nodes} has left the cluster', zh: '{nodes} 已退出集群'}
-  downEnds: {en: '{nodes} is up again', zh: '{nodes} 重新启动完成'}
-  slow: {en: '{nodes} slows down', zh: '{nodes} 开始变慢'}
-  slowEnds: {en: '{nodes} runs at normal speed again', zh: '{nodes} 恢复正常速度'}
+  paused: {en: '{nodes} {nodes|stops|stop} responding', zh: '{nodes} 停止响应'}
+  pausedEnds: {en: '{nodes} {nodes|responds|respond} again', zh: '{nodes} 恢复响应'}
+  down: {en: '{nodes} {nodes|stops|stop}', zh: '{nodes} 停止运行'}
+  left: {en: '{nodes} {nodes|has|have} left the cluster', zh: '{nodes} 已退出集群'}
+  downEnds: {en: '{nodes} {nodes|is|are} up again', zh: '{nodes} 重新启动完成'}
+  slow: {en: '{nodes} {nodes|slows|slow} down', zh: '{nodes} 开始变慢'}
+  slowEnds: {en: '{nodes} {nodes|runs|run} at normal speed again', zh: '{nodes} 恢复正常速度'}
   logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一份日志中断'}
-  logHoleEnds: {en: '{nodes} writes that log again', zh: '{nodes} 恢复写入该日志'}
+  logHoleEnds: {en: '{nodes} {nodes|writes|write} that log again', zh: '{nodes} 恢复写入该日志'}
   misconfigured: {en: 'the settings of {nodes} conflict with the cluster', zh: '{nodes} 的配置与集群不符'}
   misconfiguredEnds: {en: 'the settings of {nodes} match the cluster again', zh: '{nodes} 的配置恢复与集群一致'}
   offline: {en: '{sender} takes {instance} offline {place}', zh: '{sender} {place}下线 {instance}'}
@@ -1492,14 +1495,14 @@ WordingMilestone:
   raftLost: {en: '{nodes} {nodes|stops|stop} getting changes through raft', zh: '{nodes} 开始收不到经 Raft 同步的变更'}
   copyMissing: {en: '{nodes} {nodes|lacks|lack} many instances', zh: '{nodes} 缺少大量实例'}
   portOpens: {en: 'Raft gets through again, so the port is open', zh: 'Raft 重新连通，说明端口已放通'}
-  removedFromMembers: {en: '{nodes} is removed from the member list', zh: '{nodes} 被移出成员列表'}
+  removedFromMembers: {en: '{nodes} {nodes|is|are} removed from the member list', zh: '{nodes} 被移出成员列表'}
   clientsSilent: {en: 'the gRPC clients fall silent', zh: 'gRPC 客户端集体失联'}
   clientsBack: {en: 'the first clients register again', zh: '首批客户端重新注册'}
   becomesStale: {en: '{instance} should be gone, but is listed {nodes}', zh: '{instance} 开始残留{nodes}'}
   goesMissing: {en: '{instance} is running, but missing {nodes}', zh: '{instance} 仍在运行，却{nodes}缺失'}
   firstOf: {en: '{what} (the first of {count})', zh: '{what}（{count} 个中的第一个）'}
   wrongEnds: {en: 'the wrong listing of {instance} ends', zh: '{instance} 的列表错误消除'}
-  staleEnds: {en: 'the last of these stale listings ends', zh: '这些残留中的最后一处消除'}
+  staleEnds: {en: 'the last of these stale listings ends', zh: '残留全部消除'}
   missingEnds: {en: 'the last of these missing instances is back', zh: '这些缺失实例中的最后一个恢复'}
   emptiedOn: {en: '{service} has no healthy instance {nodes}', zh: '{service} {nodes}无可用实例'}
   lastSign: {en: 'last sign of it: {what}', zh: '最后一次出现：{what}'}
@@ -1517,6 +1520,29 @@ WordingMilestone:
   logsEndUnknown: {en: 'the logs end, and do not show whether it is over', zh: '日志结束，看不出故障是否已结束'}
 
 # The Actions part of an incident.
+WordingStopgap:
+  stopProvider:
+    en: 'For now, stop a provider in an orderly way instead of taking it offline: its removal still arrives. Calls can fail until consumers refresh their cache.'
+    zh: '应急措施：不要依赖下线，改为正常停止提供者，注销仍能同步。消费者刷新缓存之前，调用仍可能失败。'
+  takeOffline:
+    en: 'For now, take each stopped instance offline: that still reaches the running nodes. Put it online again when it restarts.'
+    zh: '应急措施：将已停止的实例逐个下线，下线仍能同步到运行中的节点。实例重启后需重新上线。'
+  stopNodes:
+    en: 'For now, stop {nodes}, so that clients move to the nodes that they still reach. Do not deploy for three minutes after that.'
+    zh: '应急措施：停止 {nodes}，让客户端切换到仍可访问的节点。此后三分钟内请勿发布。'
+  pauseChanges: {en: 'For now, pause deployments: changes do not reach every node.', zh: '应急措施：暂停发布，因为变更无法同步到所有节点。'}
+  wait: {en: 'For now, wait: the node is still loading the instances.', zh: '应急措施：请等待，该节点仍在加载实例。'}
+  nothing: {en: 'Nothing is known to correct the lists before the repair.', zh: '修复之前，没有已知的办法能纠正列表。'}
+  address: {en: '{node} has the address {address}', zh: '{node} 的地址是 {address}'}
+
+WordingOverall:
+  incidents: {en: 'There were {count} incidents', zh: '共发生 {count} 起故障'}
+  wrongTime: {en: 'Lists were wrong for {time} in all.', zh: '实例列表累计出错 {time}。'}
+  services: {en: 'That affected {count} {count|service|services}, most of all {names}.', zh: '共影响 {count} 个服务，最严重的是 {names}。'}
+  worst: {en: 'The worst was incident {number} ({title}).', zh: '最严重的是第 {number} 起（{title}）。'}
+  repeated: {en: 'Incidents {numbers} had the same kind of cause: {kind}.', zh: '第 {numbers} 起的原因同类：{kind}。'}
+  ofIncidents: {en: '{count|Incident|Incidents} {numbers}.', zh: '涉及第 {numbers} 起。'}
+
 WordingAction:
   allAddresses:
     en: '{if cluster}Give every client the addresses of all nodes, or of a load balancer, so that it can switch when one stops.{/}{if standalone}Expect empty lists after each restart of Nacos, until the clients have registered again.{/}'
@@ -1535,6 +1561,7 @@ WordingAction:
   waitForLoad: {en: 'Send clients to a restarted node only when it lists all instances again.', zh: '等重启的节点重新列出全部实例后，再接入客户端流量。'}
   alertOnConnections: {en: 'Alert when the number of client connections falls suddenly.', zh: '为客户端连接数骤降配置告警。'}
   retryOffline: {en: 'Make deployment scripts check the result of an offline, and repeat one that failed.', zh: '让发布脚本检查下线请求的结果，失败时重试。'}
+  checkAllConsumers: {en: 'Look for failed calls in the logs of consumers.', zh: '在消费者的日志中查找失败的调用。'}
   checkConsumers: {en: 'Look for failed calls in the logs of consumers ({time}).', zh: '在消费者的日志中查找失败的调用（{time}）。'}
   timeOfFault: {en: 'The fault was at {time}', zh: '故障时段为 {time}'}
   readVerifications:
@@ -1700,6 +1727,7 @@ WordingMembers:
   title: {en: 'Members', zh: '成员'}
   node: {en: 'Node', zh: '节点'}
   version: {en: 'Version', zh: '版本'}
+  address: {en: 'Address', zh: '地址'}
   seenAs: {en: 'Seen by peers as', zh: '其他节点看到的状态'}
   raft: {en: 'Raft', zh: 'Raft'}
   instances: {en: 'Instances', zh: '实例数'}
@@ -1708,7 +1736,7 @@ WordingMembers:
   noStall: {en: 'none', zh: '无'}
   longestStall: {en: '{node} stalled for {time}', zh: '{node} 曾卡顿 {time}'}
   unlisted: {en: 'not listed', zh: '不在列表中'}
-  notMissed: {en: 'not missed', zh: '未失联'}
+  notMissed: {en: 'reachable', zh: '可达'}
   noAnswer: {en: 'no answer', zh: '无应答'}
   withTerm: {en: '{role}, term {term}', zh: '{role}，任期 {term}'}
   allUp: {en: '{count} members, all UP', zh: '{count} 个成员，均为 UP'}

@@ -21,7 +21,7 @@ HelpWords:
         nacoscope DIR --all               every task and incident, without evidence
         nacoscope DIR -o report.md        write the report (or .html .json)
         nacoscope DIR --brief --lang zh   the answer into a pipe; in Chinese
-        kubectl logs POD | nacoscope      read a pipe
+        cat nacos.log | nacoscope         read a pipe
     zh: |2-
         nacoscope analyze DIR             发生了什么、为什么、还有什么待处理
         nacoscope sync DIR                哪些变更延迟到达了哪个节点
@@ -37,7 +37,7 @@ HelpWords:
         nacoscope DIR --all               全部待处理事项和故障，不含证据
         nacoscope DIR -o report.md        生成报告（或 .html .json）
         nacoscope DIR --brief --lang en   管道中也输出结论；使用英文
-        kubectl logs POD | nacoscope      读取管道
+        cat nacos.log | nacoscope         读取管道
   moreThanShort:
     en: 'More: nacoscope --help, nacoscope help COMMAND, man nacoscope'
     zh: '更多：nacoscope --help、nacoscope help COMMAND、man nacoscope'

@@ -25,6 +25,8 @@ package struct AlertChange: Sendable, Equatable {
   package var summary: AlertSummary?
   /// The change as a `--format jsonl` line with its newline; empty if no receiver needs it.
   package var line: [UInt8] = []
+  /// Whether it gives the cause of symptoms that were announced before; not persisted.
+  package var namesCause = false
 
   package init() {}
 
@@ -55,6 +57,7 @@ package struct AlertChange: Sendable, Equatable {
       alert.finding, ProblemTexts(), alert.change,
       line: [], redactor)
     (title, time, summary) = (alert.title, alert.time, alert.summary)
+    namesCause = alert.namesCause
   }
 
   var isAllClear: Bool { rule == FollowMessage.Alert.allClearRule }

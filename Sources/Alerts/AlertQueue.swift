@@ -39,13 +39,13 @@ struct AlertQueue: AlertOutbox {
 
   var due: Int64? {
     guard !changes.isEmpty, sending == nil else { return nil }
-    return max(since + AlertQueue.batchDelayMs, hasRise ? pacing.nextIfUrgent : pacing.next)
+    return max(since + AlertQueue.batchDelayMs, isUrgent ? pacing.nextIfUrgent : pacing.next)
   }
 
-  /// Whether an incident waits that has become critical since the last message about it.
-  private var hasRise: Bool {
+  /// Whether an incident waits that has got a cause or become critical since the last message about it.
+  private var isUrgent: Bool {
     guard criticalIDs.count < Self.maxCriticalIDs else { return false }
-    return changes.contains { $0.isCritical && !criticalIDs.contains($0.id) }
+    return changes.contains { $0.namesCause || $0.isCritical && !criticalIDs.contains($0.id) }
   }
 
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
@@ -77,7 +77,7 @@ struct AlertQueue: AlertOutbox {
   }
 
   mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]? {
-    guard let due, isLast || now >= due, pacing.isOpen(now, isLast: isLast, isUrgent: hasRise)
+    guard let due, isLast || now >= due, pacing.isOpen(now, isLast: isLast, isUrgent: isUrgent)
     else { return nil }
     let message = AlertMessage(changes[...], leftOut: leftOut, to: receiver, wall: wall)
     sending = (message.count, leftOut)

@@ -238,7 +238,7 @@ advice: [Bilingual("Turn on namingPushEmptyProtection in the clients, and send t
 Bilingual("To learn why {affected} had no copies, see the findings on its start, on sync and on members at that time.", "{affected} 缺少副本的原因，可参考当时关于其启动、同步与成员的发现。")]),],
 falsePositives: [
 Bilingual("A subscriber correctly gets an empty list if it asks for a cluster without instances. Before 2.1.1 the line does not show this difference.", "在 2.1.1 之前的版本中，订阅没有实例的集群本来就会得到空列表，而日志无法区分。"),],
-limits: ["settled": Bilingual("how long other nodes must list the instances before and after the push, ms", "其他节点在前后多长时间内一直列出实例，毫秒"),],
+limits: ["settled": Bilingual("how long other nodes must list the instances before and after the push, ms", "其他节点在前后多长时间内一直返回实例，毫秒"),],
 references: ["https://github.com/alibaba/nacos/issues/12160", "https://github.com/alibaba/nacos/issues/10209"])
     case .expiredWhileBeating: RuleTexts(
 summary: Bilingual("A node removed an instance that still sends heartbeats", "节点移除了仍在发送心跳的实例"),

@@ -572,7 +572,7 @@ repeats: Bilingual("Removals keep coming. For one client and service, the instan
 decides: Bilingual("Search naming-server.log for the client id. A DELETE in the access log names the sender; gRPC clients deregister without one.", "在 naming-server.log 中搜索客户端 ID。访问日志中的 DELETE 给出发送方；gRPC 客户端注销时没有这一行。"))
     case "client-add":
       return Consequence(name, .transfer,
-once: Bilingual("This node lists what that copy has, whatever was deleted here.", "本节点按该副本列出实例，无论此前在这里删除过什么。"),
+once: Bilingual("This node lists what that copy has, whatever was deleted here.", "本节点按该副本返回实例，无论此前在这里删除过什么。"),
 repeats: Bilingual("Copies keep arriving, and each replaces the data here. An instance that the sender still has comes back after a deletion on this node.", "副本持续到达，每次都覆盖本地数据。只要发送方仍有该实例，在本节点删除后它还会回来。"),
 decides: Bilingual("The sender has a DISTRO-START for it in protocol-distro.log, and the reason in naming-server.log.", "发送方的 protocol-distro.log 中有对应的 DISTRO-START，原因在其 naming-server.log 中。"))
     case "client-delete":
@@ -637,17 +637,17 @@ repeats: Bilingual("Lists are replaced again and again, and the last one counts.
 decides: Bilingual("Search naming-event.log for the service: IP-NEW and IP-DEAD lines name the instances that came and left.", "在 naming-event.log 中搜索该服务：IP-NEW 和 IP-DEAD 行列出加入和离开的实例。"))
     case "distro-start":
       return Consequence(name, .transfer,
-once: Bilingual("A node sends its state after each change. The peer lists what was sent once the result is true.", "节点在每次变更后发送自己的状态。结果为 true 后，对方按所发内容列出实例。"),
+once: Bilingual("A node sends its state after each change. The peer lists what was sent once the result is true.", "节点在每次变更后发送自己的状态。结果为 true 后，对方按所发内容返回实例。"),
 repeats: Bilingual("The node keeps sending. For one key, that means repeated changes, or retries because the peer's copy stays different.", "节点在持续发送。若是同一个键，说明它反复变化，或因对方副本始终不一致而重试。"),
 decides: Bilingual("The DISTRO-END line in protocol-distro.log has the result. The change itself is in naming-server.log of both nodes.", "protocol-distro.log 中的 DISTRO-END 行给出结果；变更本身见双方的 naming-server.log。"))
     case "distro-end":
       return Consequence(name, .transfer,
-once: Bilingual("With the result true, the peer has received the state of this node, and lists what was sent.", "结果为 true 时，对方已收到本节点的状态，并按所发内容列出实例。"),
+once: Bilingual("With the result true, the peer has received the state of this node, and lists what was sent.", "结果为 true 时，对方已收到本节点的状态，并按所发内容返回实例。"),
 repeats: Bilingual("The sends reach the peer. For one key, so many mean that it keeps changing, or that the peer's copy stays different.", "发送已到达对方。若是同一个键，如此频繁说明它反复变化，或对方副本始终不一致。"),
 decides: Bilingual("The change itself is in naming-server.log of both nodes: search for the client id or the service.", "变更本身见双方的 naming-server.log：搜索客户端 ID 或服务名。"))
     case "distro-receive":
       return Consequence(name, .transfer,
-once: Bilingual("This node lists what that copy has, whatever was deleted here.", "本节点按该副本列出实例，无论此前在这里删除过什么。"),
+once: Bilingual("This node lists what that copy has, whatever was deleted here.", "本节点按该副本返回实例，无论此前在这里删除过什么。"),
 repeats: Bilingual("Copies keep arriving, and each replaces the data here. An instance that the sender still has comes back after a deletion on this node.", "副本持续到达，每次都覆盖本地数据。只要发送方仍有该实例，在本节点删除后它还会回来。"),
 decides: Bilingual("The sender has a DISTRO-START for it in protocol-distro.log, and the reason in naming-server.log.", "发送方的 protocol-distro.log 中有对应的 DISTRO-START，原因在其 naming-server.log 中。"))
     case "distro-sync-cancelled":

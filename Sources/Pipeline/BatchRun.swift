@@ -324,14 +324,34 @@ package struct BatchRun {
 
   /// Returns the log lines and operations about the traced subject in time order, and its visibility on each node.
   ///
-  /// Falls back to substring matches if no name matches exactly. Both lists are empty if nothing is traced.
+  /// For a node, those are the lines that it and its peers logged about each other. Falls back to substring matches if
+  /// no name matches exactly. Both lists are empty if nothing is traced.
   package func traced(_ report: Facts) -> (rows: [TraceRow], timelines: [Facts.Timeline]) {
+    let state = analyzer.clusterState
+    if let node = state.servers.first(where: { nodeNames[Int($0.rawValue)] == subject?.text }) {
+      let rows = searchedRows(excluding: []) { writer in
+        guard state.servers.contains(writer) else { return [] }
+        return (writer == node ? state.servers.filter { $0 != node } : [node]).flatMap {
+          subjects(for: $0)
+        }
+      }
+      let own =
+        analyzer.lastAt.map { end in rows.filter { plan.window.contains($0.at, end: end) } } ?? rows
+      if !own.isEmpty { return (own, []) }
+    }
     for (traceIndex, trace) in analyzer.traces.enumerated() {
       let rows = rows(of: trace, report)
       guard !rows.isEmpty else { continue }
       return (rows, report.timelines.filter { $0.trace.map { $0 <= traceIndex } ?? false })
     }
     return ([], [])
+  }
+
+  /// The addresses by which the logs of its peers name a node.
+  private func subjects(for node: NodeID) -> [TraceSubject] {
+    analyzer.clusterState.nodeNames.addresses(of: node).flatMap { member in
+      [MemberPort.main, .raft, .sync].compactMap { TraceSubject($0.address(of: member)) }
+    }
   }
 
   private func rows(of trace: TraceEventCollector, _ report: Facts) -> [TraceRow] {
@@ -343,7 +363,7 @@ package struct BatchRun {
       .sorted { ($0.at ?? Int64.min) < ($1.at ?? Int64.min) }
     let listed = Set(written.compactMap(\.evidence))
     let rows = BatchRun.merged(
-      BatchRun.merged(written, workedOut), searchedRows(trace.subject, excluding: listed))
+      BatchRun.merged(written, workedOut), searchedRows(excluding: listed) { _ in [trace.subject] })
     guard let end = analyzer.lastAt else { return rows }
     return rows.filter { plan.window.contains($0.at, end: end) }
   }
@@ -363,14 +383,16 @@ package struct BatchRun {
     return all + remaining
   }
 
-  /// Returns the lines about `subject` that produced no event, such as heartbeats, sorted by time and node.
+  /// Returns the lines about each writer's `subjects` that produced no event, such as heartbeats, sorted by time and node.
   ///
   /// Lines whose `file:line` is in the given set are skipped.
   private func searchedRows(
-    _ subject: TraceSubject, excluding listed: Set<InputText>
+    excluding listed: Set<InputText>, _ subjects: (NodeID) -> [TraceSubject]
   ) -> [TraceRow] {
-    var search = TraceSearch(subject: subject, window: plan.window, listedLocations: listed)
+    var search = TraceSearch(subjects: [], window: plan.window, listedLocations: listed)
     for source in sources {
+      search.subjects = subjects(source.run.node)
+      guard !search.subjects.isEmpty else { continue }
       var row = TraceRow()
       row.node = InputText(nodeNames[Int(source.run.node.rawValue)])
       row.log = InputText(source.run.kind.name)

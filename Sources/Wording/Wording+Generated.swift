@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingHeading: String, CaseIterable, Sendable { case `report`, `summary`, `impact`, `cause`, `actions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`, `notRead`, `open`, `event` }
+package enum WordingHeading: String, CaseIterable, Sendable { case `report`, `summary`, `impact`, `cause`, `actions`, `appendix`, `findings`, `input`, `wrongTime`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`, `notRead`, `open`, `event` }
 
 extension WordingHeading: MessageArgument {
   package var message: Message {
@@ -16,6 +16,7 @@ extension WordingHeading: MessageArgument {
     case .`appendix`: return Message(generated: Bilingual("Appendix", "附录"))
     case .`findings`: return Message(generated: Bilingual("Findings in detail", "问题明细"))
     case .`input`: return Message(generated: Bilingual("Logs and clocks", "日志与时钟"))
+    case .`wrongTime`: return Message(generated: Bilingual("Lists wrong", "列表出错时长"))
     case .`number`: return Message(generated: Bilingual("No.", "序号"))
     case .`incident`: return Message(generated: Bilingual("Incident", "故障"))
     case .`state`: return Message(generated: Bilingual("State", "状态"))
@@ -110,7 +111,6 @@ package struct WordingReport: MessageArgument, Hashable {
   package static func `maintenance`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("maintenance {period}", "维护时段 {period}"), ["period": period.message])) }
   package static func `listsWrong`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("lists wrong {period}", "列表错误时段 {period}"), ["period": period.message])) }
   package static func `apartFromMain`(verdict: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Apart from this incident: {verdict}", "本起故障之外：{verdict}"), ["verdict": verdict.message])) }
-  package static var `allChapters`: Self { Self(message: Message(generated: Bilingual("The chapters begin with the worst incident.", "以下各章按危害从大到小排列。"))) }
   package static func `someChapters`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count|One has|The worst have} a chapter below; `--incident N` gives any other.", "下文按危害从大到小详述其中 {count} 起，其余可用 `--incident N` 查看。"), ["count": count.message])) }
   package static var `awaitsCheck`: Self { Self(message: Message(generated: Bilingual("a check remains", "尚有事项待确认"))) }
   package static var `moreInAppendix`: Self { Self(message: Message(generated: Bilingual("`--appendix` adds all findings, operations, sync times and log coverage.", "加 `--appendix` 可附上全部发现、操作、同步耗时和日志覆盖范围。"))) }
@@ -363,7 +363,7 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `causeIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Cause: {what}", "原因：{what}"), ["what": what.message])) }
   package static func `probableCauseIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Probable cause: {what}", "原因很可能是：{what}"), ["what": what.message])) }
   package static func `possibleCauseIs`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Possible cause: {what}", "原因可能是：{what}"), ["what": what.message])) }
-  package static func `ofIncident`(number: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Incident {number}. {what}", "第 {number} 起故障。{what}"), ["number": number.message, "what": what.message])) }
+  package static func `ofIncident`(number: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Incident {number}. {what}", "第 {number} 起故障最严重。{what}"), ["number": number.message, "what": what.message])) }
   package static var `noCause`: Self { Self(message: Message(generated: Bilingual("The logs do not show the cause", "日志未显示原因"))) }
   package static func `partlyBecause`(cause: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, in part because {cause}", "{what}，原因之一：{cause}"), ["cause": cause.message, "what": what.message])) }
   package static func `allFailedBecause`(cause: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("They failed because {cause}", "失败原因：{cause}"), ["cause": cause.message])) }
@@ -593,7 +593,7 @@ package struct WordingStatusTable: MessageArgument, Hashable {
   package static var `consumers`: Self { Self(message: Message(generated: Bilingual("CONSUMERS", "消费者"))) }
   package static var `lastChange`: Self { Self(message: Message(generated: Bilingual("LAST CHANGE", "最近变更"))) }
   package static var `noWeight`: Self { Self(message: Message(generated: Bilingual("(weight 0)", "（权重 0）"))) }
-  package static func `listedBy`(all: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} of {all} {count|lists|list} it", "{all} 个中 {count} 个仍持有"), ["all": all.message, "count": count.message])) }
+  package static func `listedBy`(all: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} of {all} {count|lists|list} it", "{count} 个仍持有（共 {all} 个）"), ["all": all.message, "count": count.message])) }
   package static func `unknownCount`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} unknown", "{count} 个未知"), ["count": count.message])) }
   package static func `by`(who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("by {who}", "由 {who}"), ["who": who.message])) }
   package static func `inConsole`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("in the console of {node}", "在 {node} 的控制台操作"), ["node": node.message])) }
@@ -637,6 +637,7 @@ package struct WordingTask: MessageArgument, Hashable {
   package static var `allNodes`: Self { Self(message: Message(generated: Bilingual("all nodes", "所有节点"))) }
   package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a node", "某节点"))) }
   package static func `openPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"), ["port": port.message])) }
+  package static func `probe`(command: any MessageArgument, node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("On {node}, test with {command}.", "可在 {node} 上用 {command} 测试。"), ["command": command.message, "node": node.message])) }
   package static func `fixFirst`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"), ["blocked": blocked.message])) }
   package static func `onlineOne`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是该实例仍处于注册状态）。"), ["instance": instance.message])) }
   package static func `weightUnknown`(weight: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command sets the weight to {weight}; edit it if yours differs.", "该命令会把权重设为 {weight}；若实际权重不同，请先修改。"), ["weight": weight.message])) }
@@ -1161,6 +1162,8 @@ package struct WordingRootCause: MessageArgument, Hashable {
   package static func `receiverNeedsLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} knew no leader of that Raft group for {duration}.", "即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。"), ["duration": duration.message, "nodes": nodes.message])) }
   package static func `stayedListed`(certainty: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Why {count} {count|instance|instances} stayed listed ({certainty}):", "{count} 个实例残留的原因（{certainty}）："), ["certainty": certainty.message, "count": count.message])) }
   package static func `wereMissing`(certainty: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Why {count} {count|instance was|instances were} missing ({certainty}):", "{count} 个实例缺失的原因（{certainty}）："), ["certainty": certainty.message, "count": count.message])) }
+  package static func `oneStayedListed`(certainty: any MessageArgument, instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why {instance} stayed listed ({certainty}):", "{instance} 残留的原因（{certainty}）："), ["certainty": certainty.message, "instance": instance.message])) }
+  package static func `oneWasMissing`(certainty: any MessageArgument, instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why {instance} was missing ({certainty}):", "{instance} 缺失的原因（{certainty}）："), ["certainty": certainty.message, "instance": instance.message])) }
   package static func `removal`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The removal of {nodes} from the cluster", "{nodes} 退出集群"), ["nodes": nodes.message])) }
   package static var `clientsReturned`: Self { Self(message: Message(generated: Bilingual("The same addresses registered again, so their providers had probably kept running. The logs do not show what blocked them.", "同一批地址随后重新注册，可见提供者很可能一直在运行。仅凭日志无法确定连接受阻的原因。"))) }
   package static func `worsened`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("What made it worse ({certainty}):", "加重因素（{certainty}）："), ["certainty": certainty.message])) }
@@ -1215,22 +1218,22 @@ package struct WordingPod: MessageArgument, Hashable {
 
 package struct WordingMilestone: MessageArgument, Hashable {
   package let message: Message
-  package static func `cutOff`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} loses contact with the other nodes", "{nodes} 与其他节点失联"), ["nodes": nodes.message])) }
-  package static func `cutOffEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is in contact with the other nodes again", "{nodes} 与其他节点恢复通信"), ["nodes": nodes.message])) }
+  package static func `cutOff`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|loses|lose} contact with the other nodes", "{nodes} 与其他节点失联"), ["nodes": nodes.message])) }
+  package static func `cutOffEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|is|are} in contact with the other nodes again", "{nodes} 与其他节点恢复通信"), ["nodes": nodes.message])) }
   package static func `link`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests between {nodes} begin to fail", "{nodes} 之间的请求开始失败"), ["nodes": nodes.message])) }
   package static func `linkEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests between {nodes} work again", "{nodes} 之间的请求恢复正常"), ["nodes": nodes.message])) }
   package static func `peerLost`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests between {nodes} and another node begin to fail", "{nodes} 与另一个节点之间的请求开始失败"), ["nodes": nodes.message])) }
   package static func `portClosed`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|stops|stop} getting changes through the blocked port", "端口不通，{nodes} 开始收不到变更"), ["nodes": nodes.message])) }
   package static func `portClosedEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|has|have} caught up", "{nodes} 已追上进度"), ["nodes": nodes.message])) }
-  package static func `paused`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} stops responding", "{nodes} 停止响应"), ["nodes": nodes.message])) }
-  package static func `pausedEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} responds again", "{nodes} 恢复响应"), ["nodes": nodes.message])) }
-  package static func `down`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} stops", "{nodes} 停止运行"), ["nodes": nodes.message])) }
-  package static func `left`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} has left the cluster", "{nodes} 已退出集群"), ["nodes": nodes.message])) }
-  package static func `downEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is up again", "{nodes} 重新启动完成"), ["nodes": nodes.message])) }
-  package static func `slow`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} slows down", "{nodes} 开始变慢"), ["nodes": nodes.message])) }
-  package static func `slowEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} runs at normal speed again", "{nodes} 恢复正常速度"), ["nodes": nodes.message])) }
+  package static func `paused`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|stops|stop} responding", "{nodes} 停止响应"), ["nodes": nodes.message])) }
+  package static func `pausedEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|responds|respond} again", "{nodes} 恢复响应"), ["nodes": nodes.message])) }
+  package static func `down`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|stops|stop}", "{nodes} 停止运行"), ["nodes": nodes.message])) }
+  package static func `left`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|has|have} left the cluster", "{nodes} 已退出集群"), ["nodes": nodes.message])) }
+  package static func `downEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|is|are} up again", "{nodes} 重新启动完成"), ["nodes": nodes.message])) }
+  package static func `slow`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|slows|slow} down", "{nodes} 开始变慢"), ["nodes": nodes.message])) }
+  package static func `slowEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|runs|run} at normal speed again", "{nodes} 恢复正常速度"), ["nodes": nodes.message])) }
   package static func `logHole`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a log of {nodes} breaks off", "{nodes} 的一份日志中断"), ["nodes": nodes.message])) }
-  package static func `logHoleEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} writes that log again", "{nodes} 恢复写入该日志"), ["nodes": nodes.message])) }
+  package static func `logHoleEnds`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|writes|write} that log again", "{nodes} 恢复写入该日志"), ["nodes": nodes.message])) }
   package static func `misconfigured`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the settings of {nodes} conflict with the cluster", "{nodes} 的配置与集群不符"), ["nodes": nodes.message])) }
   package static func `misconfiguredEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the settings of {nodes} match the cluster again", "{nodes} 的配置恢复与集群一致"), ["nodes": nodes.message])) }
   package static func `offline`(instance: any MessageArgument, place: any MessageArgument, sender: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{sender} takes {instance} offline {place}", "{sender} {place}下线 {instance}"), ["instance": instance.message, "place": place.message, "sender": sender.message])) }
@@ -1282,14 +1285,14 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `raftLost`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|stops|stop} getting changes through raft", "{nodes} 开始收不到经 Raft 同步的变更"), ["nodes": nodes.message])) }
   package static func `copyMissing`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|lacks|lack} many instances", "{nodes} 缺少大量实例"), ["nodes": nodes.message])) }
   package static var `portOpens`: Self { Self(message: Message(generated: Bilingual("Raft gets through again, so the port is open", "Raft 重新连通，说明端口已放通"))) }
-  package static func `removedFromMembers`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is removed from the member list", "{nodes} 被移出成员列表"), ["nodes": nodes.message])) }
+  package static func `removedFromMembers`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|is|are} removed from the member list", "{nodes} 被移出成员列表"), ["nodes": nodes.message])) }
   package static var `clientsSilent`: Self { Self(message: Message(generated: Bilingual("the gRPC clients fall silent", "gRPC 客户端集体失联"))) }
   package static var `clientsBack`: Self { Self(message: Message(generated: Bilingual("the first clients register again", "首批客户端重新注册"))) }
   package static func `becomesStale`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} should be gone, but is listed {nodes}", "{instance} 开始残留{nodes}"), ["instance": instance.message, "nodes": nodes.message])) }
   package static func `goesMissing`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} is running, but missing {nodes}", "{instance} 仍在运行，却{nodes}缺失"), ["instance": instance.message, "nodes": nodes.message])) }
   package static func `firstOf`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (the first of {count})", "{what}（{count} 个中的第一个）"), ["count": count.message, "what": what.message])) }
   package static func `wrongEnds`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the wrong listing of {instance} ends", "{instance} 的列表错误消除"), ["instance": instance.message])) }
-  package static var `staleEnds`: Self { Self(message: Message(generated: Bilingual("the last of these stale listings ends", "这些残留中的最后一处消除"))) }
+  package static var `staleEnds`: Self { Self(message: Message(generated: Bilingual("the last of these stale listings ends", "残留全部消除"))) }
   package static var `missingEnds`: Self { Self(message: Message(generated: Bilingual("the last of these missing instances is back", "这些缺失实例中的最后一个恢复"))) }
   package static func `emptiedOn`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has no healthy instance {nodes}", "{service} {nodes}无可用实例"), ["nodes": nodes.message, "service": service.message])) }
   package static func `lastSign`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("last sign of it: {what}", "最后一次出现：{what}"), ["what": what.message])) }
@@ -1307,6 +1310,27 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static var `logsEndUnknown`: Self { Self(message: Message(generated: Bilingual("the logs end, and do not show whether it is over", "日志结束，看不出故障是否已结束"))) }
 }
 
+package struct WordingStopgap: MessageArgument, Hashable {
+  package let message: Message
+  package static var `stopProvider`: Self { Self(message: Message(generated: Bilingual("For now, stop a provider in an orderly way instead of taking it offline: its removal still arrives. Calls can fail until consumers refresh their cache.", "应急措施：不要依赖下线，改为正常停止提供者，注销仍能同步。消费者刷新缓存之前，调用仍可能失败。"))) }
+  package static var `takeOffline`: Self { Self(message: Message(generated: Bilingual("For now, take each stopped instance offline: that still reaches the running nodes. Put it online again when it restarts.", "应急措施：将已停止的实例逐个下线，下线仍能同步到运行中的节点。实例重启后需重新上线。"))) }
+  package static func `stopNodes`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For now, stop {nodes}, so that clients move to the nodes that they still reach. Do not deploy for three minutes after that.", "应急措施：停止 {nodes}，让客户端切换到仍可访问的节点。此后三分钟内请勿发布。"), ["nodes": nodes.message])) }
+  package static var `pauseChanges`: Self { Self(message: Message(generated: Bilingual("For now, pause deployments: changes do not reach every node.", "应急措施：暂停发布，因为变更无法同步到所有节点。"))) }
+  package static var `wait`: Self { Self(message: Message(generated: Bilingual("For now, wait: the node is still loading the instances.", "应急措施：请等待，该节点仍在加载实例。"))) }
+  package static var `nothing`: Self { Self(message: Message(generated: Bilingual("Nothing is known to correct the lists before the repair.", "修复之前，没有已知的办法能纠正列表。"))) }
+  package static func `address`(address: any MessageArgument, node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} has the address {address}", "{node} 的地址是 {address}"), ["address": address.message, "node": node.message])) }
+}
+
+package struct WordingOverall: MessageArgument, Hashable {
+  package let message: Message
+  package static func `incidents`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("There were {count} incidents", "共发生 {count} 起故障"), ["count": count.message])) }
+  package static func `wrongTime`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Lists were wrong for {time} in all.", "实例列表累计出错 {time}。"), ["time": time.message])) }
+  package static func `services`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("That affected {count} {count|service|services}, most of all {names}.", "共影响 {count} 个服务，最严重的是 {names}。"), ["count": count.message, "names": names.message])) }
+  package static func `worst`(number: any MessageArgument, title: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The worst was incident {number} ({title}).", "最严重的是第 {number} 起（{title}）。"), ["number": number.message, "title": title.message])) }
+  package static func `repeated`(kind: any MessageArgument, numbers: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Incidents {numbers} had the same kind of cause: {kind}.", "第 {numbers} 起的原因同类：{kind}。"), ["kind": kind.message, "numbers": numbers.message])) }
+  package static func `ofIncidents`(count: any CountedArgument, numbers: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count|Incident|Incidents} {numbers}.", "涉及第 {numbers} 起。"), ["count": count.message, "numbers": numbers.message])) }
+}
+
 package struct WordingAction: MessageArgument, Hashable {
   package let message: Message
   package static var `allAddresses`: Self { Self(message: Message(generated: Bilingual("Give every client the addresses of all nodes, or of a load balancer, so that it can switch when one stops.", "为每个客户端配置全部节点或负载均衡器的地址，使其在节点停机时能够切换。"))) }
@@ -1322,6 +1346,7 @@ package struct WordingAction: MessageArgument, Hashable {
   package static var `waitForLoad`: Self { Self(message: Message(generated: Bilingual("Send clients to a restarted node only when it lists all instances again.", "等重启的节点重新列出全部实例后，再接入客户端流量。"))) }
   package static var `alertOnConnections`: Self { Self(message: Message(generated: Bilingual("Alert when the number of client connections falls suddenly.", "为客户端连接数骤降配置告警。"))) }
   package static var `retryOffline`: Self { Self(message: Message(generated: Bilingual("Make deployment scripts check the result of an offline, and repeat one that failed.", "让发布脚本检查下线请求的结果，失败时重试。"))) }
+  package static var `checkAllConsumers`: Self { Self(message: Message(generated: Bilingual("Look for failed calls in the logs of consumers.", "在消费者的日志中查找失败的调用。"))) }
   package static func `checkConsumers`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Look for failed calls in the logs of consumers ({time}).", "在消费者的日志中查找失败的调用（{time}）。"), ["time": time.message])) }
   package static func `timeOfFault`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The fault was at {time}", "故障时段为 {time}"), ["time": time.message])) }
   package static var `readVerifications`: Self { Self(message: Message(generated: Bilingual("Look for failed verifications in protocol-distro.log, and for late heartbeats in naming-event.log.", "在 protocol-distro.log 中查找校验失败的记录，在 naming-event.log 中查找心跳超时的记录。"))) }
@@ -1504,6 +1529,7 @@ package struct WordingMembers: MessageArgument, Hashable {
   package static var `title`: Self { Self(message: Message(generated: Bilingual("Members", "成员"))) }
   package static var `node`: Self { Self(message: Message(generated: Bilingual("Node", "节点"))) }
   package static var `version`: Self { Self(message: Message(generated: Bilingual("Version", "版本"))) }
+  package static var `address`: Self { Self(message: Message(generated: Bilingual("Address", "地址"))) }
   package static var `seenAs`: Self { Self(message: Message(generated: Bilingual("Seen by peers as", "其他节点看到的状态"))) }
   package static var `raft`: Self { Self(message: Message(generated: Bilingual("Raft", "Raft"))) }
   package static var `instances`: Self { Self(message: Message(generated: Bilingual("Instances", "实例数"))) }
@@ -1512,7 +1538,7 @@ package struct WordingMembers: MessageArgument, Hashable {
   package static var `noStall`: Self { Self(message: Message(generated: Bilingual("none", "无"))) }
   package static func `longestStall`(node: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} stalled for {time}", "{node} 曾卡顿 {time}"), ["node": node.message, "time": time.message])) }
   package static var `unlisted`: Self { Self(message: Message(generated: Bilingual("not listed", "不在列表中"))) }
-  package static var `notMissed`: Self { Self(message: Message(generated: Bilingual("not missed", "未失联"))) }
+  package static var `notMissed`: Self { Self(message: Message(generated: Bilingual("reachable", "可达"))) }
   package static var `noAnswer`: Self { Self(message: Message(generated: Bilingual("no answer", "无应答"))) }
   package static func `withTerm`(role: any MessageArgument, term: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{role}, term {term}", "{role}，任期 {term}"), ["role": role.message, "term": term.message])) }
   package static func `allUp`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} members, all UP", "{count} 个成员，均为 UP"), ["count": count.message])) }

@@ -36,7 +36,7 @@ extension Because {
     case .`burstOnSameService`: return Message(generated: Bilingual("other changes of the same service ran at the same time", "同一服务同时有其他变更"))
     case .`noBurst`: return Message(generated: Bilingual("no other change of the service ran at the same time", "没有与之重叠的同服务变更"))
     case .`versionKeepsInstancesApart`: return Message(generated: Bilingual("this version stores each instance separately: parallel changes cannot overwrite each other", "该版本按实例分别存储，并发变更不会互相覆盖"))
-    case .`peerInstalledCopy`: return Message(generated: Bilingual("the node got the old copy from another node just before it listed the instance again", "该节点在重新列出实例之前从其他节点取回了旧副本"))
+    case .`peerInstalledCopy`: return Message(generated: Bilingual("the node got the old copy from another node just before it listed the instance again", "该节点在重新返回实例之前从其他节点取回了旧副本"))
     case .`backWithoutRequest`: return Message(generated: Bilingual("it came back, and no registration or heartbeat explains that", "实例重新出现，但找不到对应的注册或心跳"))
     case .`anotherAtTheAddress`: return Message(generated: Bilingual("the address is listed again, but several instances share it, and the lines of a gRPC client do not name the port", "同一地址重新出现，但该地址有多个实例，而 gRPC 客户端的日志不含端口"))
     case .`noReturnByPeer`: return Message(generated: Bilingual("it did not come back", "没有恢复"))

@@ -63,6 +63,16 @@ struct QueueTests {
     #expect(queue.due == last + 60_000)
   }
 
+  @Test("the cause of a critical incident waits only for the receiver's rate") func cause() throws {
+    var (queue, last) = try slowedQueue()
+    var change = AlertSamples.change(1, .worsened, .critical)
+    queue.add(change, now: last, wall: 0)
+    last = try send(&queue)
+    change.namesCause = true
+    queue.add(change, now: last, wall: 0)
+    #expect(queue.due == last + 6_000)
+  }
+
   @Test("a rise to critical does not shorten the pause after a failure") func riseAfterFailure()
     throws
   {

@@ -91,7 +91,7 @@ empty-list-pushed:
     - en: 'A subscriber correctly gets an empty list if it asks for a cluster without instances. Before {since:publishedSize} the line does not show this difference.'
       zh: '在 {since:publishedSize} 之前的版本中，订阅没有实例的集群本来就会得到空列表，而日志无法区分。'
   limits:
-    settled: {en: 'how long other nodes must list the instances before and after the push, ms', zh: '其他节点在前后多长时间内一直列出实例，毫秒'}
+    settled: {en: 'how long other nodes must list the instances before and after the push, ms', zh: '其他节点在前后多长时间内一直返回实例，毫秒'}
   see:
     - https://github.com/alibaba/nacos/issues/12160
     - https://github.com/alibaba/nacos/issues/10209

@@ -57,7 +57,7 @@ extension InstanceRecord {
       case .deregistered, .disconnected, .expired: kind = .removal
       default: return nil
       }
-      guard let line = stage.line else { return nil }
+      guard let line = stage.line, kind != .removal || !isDeleted(at: line.at) else { return nil }
       var change = Change(kind, of: key, by: line, history.cluster)
       let next = position + 1 < own.count ? own[position + 1].since : .distantFuture
       change.revokedAt = min(end(of: change, from: stage.since) ?? .distantFuture, next)
@@ -71,6 +71,18 @@ extension InstanceRecord {
         return nil
       }
       return ProviderChange(change, line: line, client: life.connections.last ?? .none, all)
+    }
+  }
+
+  /// True if a request of that moment removed the instance, and so has the deliveries.
+  private func isDeleted(at time: Instant) -> Bool {
+    requests.contains { request in
+      let operation = request.operation
+      guard [.delete, .deregister].contains(operation.kind), operation.status < 400,
+        operation.miss == nil,
+        let span = operation.span
+      else { return false }
+      return (span.from...span.to + Tolerance.sameRequest).contains(time)
     }
   }
 

@@ -100,8 +100,8 @@ struct EmptyServiceTracker: Sendable {
     if emptied.last.instance.isNone { detail = names.text(emptied.last.client) }
     if let asked, variant == .asked || variant == .offline { detail = names.text(asked.remote) }
     let gap = EmptyPeriod(
-      opener: citation, began: emptied.last.changedAt, latest: citation,
-      since: emptied.last.changedAt, seen: clusterState.changes(of: service),
+      opener: citation, began: emptied.since, latest: citation,
+      since: emptied.since, seen: clusterState.changes(of: service),
       peakCount: Int64(emptied.peakCount),
       hidden: Int64(emptied.hidden),
       variant: variant, isVoluntary: variant == .left, detail: detail,

@@ -9,11 +9,14 @@ extension FactsBuilder {
     let consequences = problem.findings.map { facts.findings[$0] }
     var details = details(of: problem)
     details.malfunctions = consequences.filter { $0.isMalfunction && $0.isOngoing }
+    let deciding = clusterState.decidingLines(of: problem)
+    details.probe = deciding.failing.flatMap { probe(of: $0, for: problem) }
     var made = Facts.NodeProblem(details)
     made.id = id(of: problem)
     made.interval = Facts.Interval(problem.began, problem.ended)
     made.removedAt = problem.removedAt?.milliseconds
-    made.evidence = evidence.ids(problem.evidence)
+    made.evidence =
+      (deciding.lines.flatMap { evidence.ids([$0]) } + evidence.ids(problem.evidence)).distinct
     made.findings = consequences.map(\.id)
     made.reach = problem.reach.map { link in
       Facts.NodeProblem.Reach(
@@ -72,6 +75,24 @@ extension FactsBuilder {
       details.podClock = clock
     }
     return details
+  }
+
+  /// The connection that shows whether a failing direction works again.
+  private func probe(of direction: Direction, for problem: NodeProblem) -> Facts.NodeProblem.Details
+    .Probe?
+  {
+    guard problem.definition.place == .network, let from = node(direction.from),
+      let member = clusterState.nodeNames.addresses(of: direction.to).first
+    else { return nil }
+    let hasSyncPort = clusterState.version(of: direction.to)?.has(.instancesApart) ?? true
+    let port: MemberPort = problem.cause == .raftPort ? .raft : hasSyncPort ? .sync : .main
+    let host = MemberPort.split(member).host.filter { !"[]".contains($0) }
+    // The address comes from a log, and the command will be pasted into a shell.
+    let isPlain = host.allSatisfy { $0.isLetter || $0.isNumber || ".:-_".contains($0) }
+    guard isPlain, host.first != "-" else { return nil }
+    let command =
+      problem.kind == .lossy ? "ping -c 30 \(host)" : "nc -vz \(host) \(port.number(of: member))"
+    return .init(from: from, command: InputText(command))
   }
 
   /// The request that repairs changed addresses, if all nodes agree on the list that it sends.

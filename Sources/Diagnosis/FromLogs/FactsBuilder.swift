@@ -237,7 +237,9 @@ package final class FactsBuilder {
   /// Cites the most important records first, so that they survive if the list is truncated.
   private func cite(_ shown: Shown, _ results: [OperationResult], _ table: ListingTable) {
     evidence.maxCount = maxListLength
-    for problem in shown.problems { evidence.cite(problem.evidence) }
+    for problem in shown.problems {
+      evidence.cite(clusterState.decidingLines(of: problem).lines + problem.evidence)
+    }
     for issue in shown.issues + shown.retriedClicks { evidence.cite(issue.evidence) }
     for finding in shown.findings {
       if let first = finding.opener ?? finding.evidence.first { evidence.cite(first) }

@@ -28,6 +28,11 @@ extension Facts {
     /// True if it was asked and did not answer.
     package var isSilent = false
 
+    /// Its address, unless its name says that already.
+    package var distinctAddress: InputText? {
+      address.flatMap { $0.unredacted.hasPrefix(node.unredacted + ":") || $0 == node ? nil : $0 }
+    }
+
     /// False if its peers or its raft group show that something is wrong.
     package var isWell: Bool {
       !isSilent && seenAs.allSatisfy { $0.state?.isMissed == false }

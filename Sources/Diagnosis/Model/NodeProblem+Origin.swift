@@ -9,6 +9,12 @@ extension Facts.NodeProblem {
 
   /// The signs and circumstances of a problem, whether logs or the answers of the members show it.
   package struct Details: Sendable {
+    /// A connection that fails, for a test from one node.
+    package struct Probe: Sendable {
+      package let from: InputText
+      package let command: InputText
+    }
+
     package let problem: NodeProblem
     /// The names of the nodes at fault, and of the others.
     package let nodes: [InputText]
@@ -29,6 +35,7 @@ extension Facts.NodeProblem {
     package internal(set) var reporter: InputText?
     package internal(set) var peer: InputText?
     package internal(set) var resetPeers: ResetPeersRequest?
+    package internal(set) var probe: Probe?
     /// The parts of Nacos that still do not work because of the problem.
     package internal(set) var malfunctions: [Facts.Finding] = []
     /// The main error in the console of the container that ended.

@@ -119,7 +119,9 @@ package struct FindingFeed {
     let absent = missing.filter { $0.lead != nil || moment.disconnected.isEmpty }
     for entry in tracker.disproved(among: absent, in: scope, at: moment) {
       if entry.wasPrinted, let finding = entry.lead,
-        !deliver(Message(id: entry.id, finding: finding, change: .takenBack))
+        !deliver(
+          Message(
+            id: entry.id, finding: finding, change: facts.confirms(finding) ? .healed : .takenBack))
       {
         return true
       }

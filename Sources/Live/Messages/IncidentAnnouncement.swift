@@ -4,8 +4,8 @@ import Primitives
 
 /// Decides what to say about an incident, given the open entries under which its members were announced.
 ///
-/// An incident gets a message when it begins, when it becomes critical, at most one a minute while its cause changes,
-/// and one when it ends.
+/// An incident gets a message when it begins, when it becomes critical, when its cause is first known, at most one a
+/// minute while that changes, and one when it ends.
 struct IncidentAnnouncement {
   typealias Entry = ChangeTracker.Entry
 
@@ -104,12 +104,14 @@ struct IncidentAnnouncement {
       return previous.wasPrinted ? make(.healed) : nil
     }
     guard let kind = development(since: previous) else { return nil }
-    // Neither the first message that wakes somebody nor the first critical one waits for a pause.
+    // The first message that wakes somebody, the first critical one and the first cause wait for no pause.
+    let isFirstCause = kind == .cause && previous.causes.isEmpty
     let isDue =
       if !isPaging {
         !incident.isUnfolding(at: moment.now)
       } else {
-        incident.severity > previous.severity || moment.now - Self.pauseMs >= previous.changedAt
+        incident.severity > previous.severity || isFirstCause
+          || moment.now - Self.pauseMs >= previous.changedAt
       }
     guard isDue || moment.isLast else { return nil }
     return switch kind {

@@ -1,4 +1,5 @@
 package import Detectors
+import Primitives
 
 /// A change of an incident that users should hear of.
 package struct IncidentChange {
@@ -49,7 +50,9 @@ package struct IncidentChange {
     guard let lead = entry.lead, entry.wasPrinted else { return nil }
     self.init(.takenBack, lead, entry.severity, at: moment.newest)
     // A check fails only while its instance is registered, and an error that is explained was still logged.
-    if lead.isUnresolvedIssue || lead.matches(.healthCheckFailing) || facts.accounts(for: lead) {
+    if lead.isUnresolvedIssue || lead.matches(.healthCheckFailing) || facts.accounts(for: lead)
+      || facts.confirms(lead)
+    {
       kind = .healed
       healedAt = moment.newest
     }
@@ -62,6 +65,15 @@ package struct IncidentChange {
 }
 
 extension Facts {
+  /// Whether a wrong listing shows that a finding about an instance was true, although another one has replaced it.
+  func confirms(_ finding: Finding) -> Bool {
+    guard finding.isAboutInstance, finding.subject.ip != nil else { return false }
+    return wrongListings.borrowed.contains { row in
+      row.isCertain && row.subject.ip == finding.subject.ip
+        && row.subject.service == finding.subject.service
+        && row.to >= finding.start && row.from <= finding.interval.to ?? .max
+    }
+  }
   /// Whether the errors of the same pattern on the same node are resolved or explained.
   fileprivate func accounts(for error: Finding) -> Bool {
     guard error.isLoggedError else { return false }

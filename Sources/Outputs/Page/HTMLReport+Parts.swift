@@ -60,7 +60,7 @@ extension HTMLReport {
     #filter{position:fixed;top:16px;right:max(16px,50% - 590px);width:210px;padding:0;font-size:12px}#filter input{padding:5px}
     nav{display:grid;gap:7px;position:sticky;top:66px;margin-top:50px;font-size:13px}nav a{color:var(--dim);text-decoration:none}nav a:hover{color:var(--link)}}
     @media screen and (max-width:640px){body{padding:8px;font-size:14px;line-height:1.35}h2{font-size:1.05em}header{padding:8px 12px}h1{font-size:1.3em}article{padding:2px 10px}
-    pre{font-size:12px}.axis text:nth-of-type(even){display:none}table,thead,tbody{display:block}
+    pre{font-size:12px}.axis text:nth-of-type(even),.said.wide{display:none}table,thead,tbody{display:block}
     tr{display:flex;flex-wrap:wrap;gap:0 12px;padding:5px 0;border-bottom:1px solid var(--line)}
     th,td{border:0;padding:0;min-width:0}td:empty,th:not(:has(button)){display:none}
     td+td::before{content:attr(data-of) " ";color:var(--dim);font-size:12px}td:first-child{font-weight:600}}
@@ -131,6 +131,6 @@ extension HTMLReport {
   /// The SHA-256 hashes of `style` and `script` for the content security policy.
   ///
   /// A test checks that they are current.
-  static let styleHash = "8fji45sWaA0PCuZ1f7MrpQMGMd4fRlR7STdaLiB1S6A="
+  static let styleHash = "fUU1hB+eyQvLB3U41/JfrwlhITEbVzSYdzoqF1D2sec="
   static let scriptHash = "aZsS0I3JJEHIfhMY2+R7zfQSsx7HnqZA35BervVqDu4="
 }

@@ -96,5 +96,7 @@ struct PageBuilder: SectionBuilder {
     }
     return [.init(title: words(WordingPage.incidents), content: .blocks(postMortem.overview))]
       + parts
+      + (postMortem.actions.isEmpty
+        ? [] : [.init(title: words(WordingHeading.actions), content: .blocks(postMortem.actions))])
   }
 }

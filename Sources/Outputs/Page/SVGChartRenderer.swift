@@ -2,8 +2,9 @@ import Primitives
 
 /// The full width of the time axis, in hundredths of a percent.
 private let fullWidth: Int64 = 10_000
-/// The width of a character of a label on a wide screen.
+/// The width of a character of a label on a wide screen, and on a phone.
 private let columnWidth: Int64 = 85
+private let narrowColumnWidth: Int64 = 280
 
 /// Renders charts for the HTML report as a grid, with names on the left and one SVG per track on the right.
 ///
@@ -190,7 +191,7 @@ struct SVGChartRenderer {
     }
     for bar in strip.bars { text += shape(bar, minWidth: 30) }
     for bar in strip.activity { text += shape(bar, minWidth: 25) }
-    var labelsEnd = Int64.min
+    var labelsEnd = (wide: Int64.min, narrow: Int64.min)
     for bar in strip.bars where bar.shade == .disturbed {
       text += label(of: bar, after: &labelsEnd)
     }
@@ -227,8 +228,11 @@ struct SVGChartRenderer {
   /// Renders a node problem's label on the side of its bar that has space, or else inside it.
   ///
   /// A label that would begin before `end`, the end of the last one, is left to the tooltip.
-  private func label(of bar: TimelineChart.Bar, after end: inout Int64) -> String {
-    let width = Int64(TextColumns.width(bar.label.plainText) + 1) * columnWidth
+  private func label(of bar: TimelineChart.Bar, after end: inout (wide: Int64, narrow: Int64))
+    -> String
+  {
+    let columns = Int64(TextColumns.width(bar.label.plainText) + 1)
+    let (width, narrowWidth) = (columns * columnWidth, columns * narrowColumnWidth)
     let (from, length) = extent(of: bar)
     let (x, side, left) =
       switch from {
@@ -236,9 +240,13 @@ struct SVGChartRenderer {
       case ..<(fullWidth * 3 / 10): (from, #"dx="12""#, from)
       default: (from, #"dx="-5" text-anchor="end""#, from - width)
       }
-    guard left >= end else { return "" }
-    end = left + width
-    return "<text class=\"said\" x=\"\(percent(x))\" \(side) y=\"13\">\(html(bar.label))</text>"
+    guard left >= end.wide else { return "" }
+    end.wide = left + width
+    let narrowLeft = left < from ? from - narrowWidth : left
+    let fitsPhone = narrowLeft >= max(0, end.narrow) && narrowLeft + narrowWidth <= fullWidth
+    if fitsPhone { end.narrow = narrowLeft + narrowWidth }
+    return
+      "<text class=\"\(fitsPhone ? "said" : "said wide")\" x=\"\(percent(x))\" \(side) y=\"13\">\(html(bar.label))</text>"
   }
 
   private func baseline(_ kind: String = "hidden", y: Int, height: Int = 1) -> String {

@@ -52,21 +52,23 @@ extension StatusScreen {
     let ofMembers =
       [columns.map { words($0.title) }]
       + names.map { name in columns.map { members[name].flatMap($0.cell) ?? "–" } }
-    // Answers have no lines or delays.
-    let place = facts.areMembersWell && facts.input != .answers ? titles.count : 2
-    let cells = zip([titles.map { words($0) }] + rows.map(\.cells), ofMembers).map {
-      Array($0.prefix(place)) + $1 + $0.dropFirst(place)
+    // The same order during a fault as before it, with the last columns dropped first. Answers have no lines or delays.
+    let first: [WordingMembers] = [.seenAs, .raft]
+    let order = Array(columns.indices).prioritizing { first.contains(columns[$0].title) }
+    let place = facts.input == .answers ? 2 : titles.count - 1
+    let cells = zip([titles.map { words($0) }] + rows.map(\.cells), ofMembers).map { own, others in
+      var row = own
+      row.insert(contentsOf: order.map { others[$0] }, at: place)
+      return row
     }
-    // The last columns are dropped first; during a delay the version is, and the delay stays.
-    var dropOrder = Array(cells[0].indices.dropFirst(2).reversed())
-    if delays.values.contains(where: \.isSlow) {
-      let headings = cells[0].map(\.plainText)
-      let version = headings.firstIndex(of: words(WordingMembers.version).plainText)
-      let delay = headings.firstIndex(of: words(WordingScreen.syncDelay).plainText)
-      dropOrder = dropOrder.filter { $0 != delay }.prioritizing { $0 == version }
-    }
-    let layouts = (0...dropOrder.count).lazy.map { [dropOrder] count in
-      let kept = cells[0].indices.filter { !dropOrder.prefix(count).contains($0) }
+    // The age of the last line gives way before the state of a member does.
+    let leading = place + columns.count { first.contains($0.title) }
+    let all = cells[0].indices
+    let dropOrder =
+      (Array(all.dropFirst(leading).reversed()) + (place > 2 ? [2] : [])
+      + all.dropFirst(2).reversed()).distinct
+    let layouts = (0...dropOrder.count).lazy.map { count in
+      let kept = all.filter { !dropOrder.prefix(count).contains($0) }
       return cells.map { row in kept.map { row[$0] } }
     }
     var section = firstFitting(layouts, for: .nodes, of: rows.count, writer)

@@ -2,7 +2,9 @@
 struct DisplayLimits {
   var linesPerEntry = 4
   var minWeight = ShortAnswer.Entry.Importance.ordinary
-  var hasGaps = true
+  /// Whether a line says that `--all` has further steps.
+  var hasHint = true
+  var hasLesserHarm = true
   var hasClosing = true
   /// Whether times with a date have a column of their own.
   var hasWideColumn = true
@@ -22,9 +24,6 @@ struct DisplayLimits {
   static var unlimited: Self { Self(linesPerEntry: .max, commands: .max, maxEntries: .max) }
 
   static var ofExcerpt: Self { Self(maxEntries: 8) }
-
-  /// An empty line, if there is room for one.
-  var gap: [String] { hasGaps ? [""] : [] }
 
   /// The entries of a part that fit: the most important ones, in their original order.
   func shown(of part: ShortAnswer.AnswerSection) -> [ShortAnswer.Entry] {
@@ -62,9 +61,10 @@ struct DisplayLimits {
         cut { $0.entries[title] = fewer }
       }
     }
+    cut { $0.hasLesserHarm = false }
     cut { $0.linesPerEntry = 3 }
     cut { $0.minWeight = .context }
-    cut { $0.hasGaps = false }
+    cut { $0.hasHint = false }
     cut { $0.hasWideColumn = false }
     cut { $0.advisesMinor = false }
     cut { $0.linesPerEntry = 2 }

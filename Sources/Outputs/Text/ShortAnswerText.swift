@@ -10,6 +10,8 @@ package struct ShortAnswerText {
   private static let maxLinesWithLead = 18
   /// The line by which the cause must have begun.
   private static let causeLine = 5
+  /// The most words between the cause and the next step.
+  private static let maxWordsBeforeStep = 60
   /// The number of tasks that always have their first step.
   private static let minAdvisedTasks = 3
   /// The maximum number of entries under a heading, except with `--all`.
@@ -78,14 +80,14 @@ package struct ShortAnswerText {
       limits = self.limits(for: answer, room: room)
     }
     limits.namesAllTasks = true
-    if answer.lead != nil, lines.count + 1 < Self.causeLine { lines += limits.gap }
+    if answer.lead != nil, lines.count + 1 < Self.causeLine { lines += [""] }
     let excerpt = section(answer.excerpt, wording.options.showsAll ? .unlimited : .ofExcerpt)
     // Without tasks, the lines are the answer, and the closing sentence refers to them.
     let leadsWithExcerpt = answer.parts.isEmpty && answer.lead == nil
     lines += leadsWithExcerpt ? excerpt + body(answer, limits) : body(answer, limits) + excerpt
     lines += section(answer.askedFindings, wording.options.showsAll ? .unlimited : DisplayLimits())
-    if !answer.incidentLines.isEmpty { lines += limits.gap + incidentList(answer.incidentLines) }
-    if !answer.flags.isEmpty { lines += limits.gap + wrapped(answer.flags) }
+    if !answer.incidentLines.isEmpty { lines += [""] + incidentList(answer.incidentLines) }
+    if !answer.flags.isEmpty { lines += [""] + wrapped(answer.flags) }
     lines += wrapped(exitNote.map { .toned($0, .faint) })
     return lines.map { $0 + "\n" }.joined()
   }
@@ -95,7 +97,7 @@ package struct ShortAnswerText {
     if wording.options.showsAll { return .unlimited }
     let candidates = DisplayLimits.all(for: answer)
     return candidates.first {
-      body(answer, $0).count + (answer.lead == nil ? 0 : $0.gap.count) <= room
+      body(answer, $0).count + (answer.lead == nil ? 0 : 1) <= room
     } ?? candidates[candidates.count - 1]
   }
 
@@ -123,20 +125,30 @@ package struct ShortAnswerText {
   }
 
   /// The cause, the life of what was asked about, a line for each kind of harm, and the story.
-  private func summary(of answer: ShortAnswer) -> [String] {
+  private func summary(of answer: ShortAnswer, _ limits: DisplayLimits) -> [String] {
     guard let lead = answer.lead else { return wrapped(answer.subjectLines) }
     let labels = lead.harms.map { writer.line(.toned(words($0.kind), .trouble)) }
     let column = width(of: HarmKind.allCases.map(words.text)) + 2
     let harms = zip(labels, lead.harms).flatMap { label, line in
-      writer.wrapped(line.text, prefix: "  " + TextColumns.padded(label, column))
+      writer.wrapped(
+        limits.hasLesserHarm ? line.text : line.brief,
+        prefix: "  " + TextColumns.padded(label, column))
     }
-    return wrapped([lead.cause]) + harms + wrapped(answer.subjectLines)
-      + wrapped([lead.story, lead.step].filter { !$0.isEmpty })
+    let account = wrapped(answer.subjectLines) + wrapped([lead.story].filter { !$0.isEmpty })
+    func isShort(_ lines: [String]) -> Bool {
+      Sentences.wordCount(lines.joined(separator: " ")) <= Self.maxWordsBeforeStep
+    }
+    let isBrief = isShort(harms + account)
+    let step = wrapped([isBrief ? lead.step : lead.earlyStep].filter { !$0.isEmpty })
+    let parts =
+      isBrief
+      ? [harms, account, step] : isShort(harms) ? [harms, step, account] : [step, harms, account]
+    return wrapped([lead.cause]) + parts.joined()
   }
 
   /// The summary, the entries and the closing sentences.
   private func body(_ answer: ShortAnswer, _ limits: DisplayLimits) -> [String] {
-    var lines = summary(of: answer)
+    var lines = summary(of: answer, limits)
     var taskCount = 0
     for part in answer.parts {
       lines += section(part, limits, advising: part.hasTasks ? Self.minAdvisedTasks - taskCount : 0)
@@ -164,7 +176,7 @@ package struct ShortAnswerText {
     let tone: SemanticColor? = part.title == .leftToDo ? .trouble : .warning
     let title = RichText.toned(
       .strong(words(part.title)), [.happened, .linesShow].contains(part.title) ? nil : tone)
-    var lines = limits.gap + [writer.line(title)]
+    var lines = [""] + [writer.line(title)]
     let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }
     let widest = width(of: times)
     // Times with two dates would leave little space for the text.
@@ -192,7 +204,7 @@ package struct ShortAnswerText {
       lines += omissionNote(part.entries.count - shown.count, hasFailures: hasFailures)
     } else if shown.count > advising, limits.onlyNames(at: shown.count - 1, under: part.title) {
       lines += wrapped([words(WordingAnswer.taskDetails(option: allOption))], indent: 2)
-    } else if limits.hasGaps, shown.contains(where: \.omitsSteps) {
+    } else if limits.hasHint, shown.contains(where: \.omitsSteps) {
       let hint = words(WordingAnswer.moreSteps(option: allOption))
       lines += wrapped([.toned(hint, .faint)], indent: 2)
     }

@@ -7,7 +7,8 @@ import Outputs
 ///
 /// Repeated lines, mainly heartbeats, are collapsed into one row with a count.
 struct TraceSearch {
-  let subject: TraceSubject
+  /// A record is shown if it matches any of these.
+  var subjects: [TraceSubject]
   let window: TimeWindow
   private(set) var rows: [TraceRow] = []
   /// The number of `trace` output lines dropped because of `TraceEventCollector.maxRows`.
@@ -46,7 +47,9 @@ struct TraceSearch {
       unsafe batch.buffer.withUnsafeBytes { buffer in
         for record in batch.records {
           if record.timestamp != Record.noTimestamp { clock.advance(to: record) }
-          guard unsafe subject.isIn(record, buffer) else { continue }
+          guard subjects.contains(where: { unsafe $0.isIn(record, buffer) }) else {
+            continue
+          }
           var row = template
           if record.timestamp != Record.noTimestamp {
             let zone = record.zoneMinutes == Record.noZone ? zoneMinutes : record.zoneMinutes
@@ -97,6 +100,7 @@ struct TraceSearch {
       return "\(parts[1].prefix { $0 != "?" }) \(parts[2].prefix(4))"
     }
     return String(line.prefix(60).filter { !$0.isNumber })
+      + (line.hasSuffix("false") ? " failed" : "")
   }
 
   /// Returns the `trace` output lines sorted by time and node, up to the limit, followed by a count of any omitted

@@ -7,8 +7,10 @@ package struct AnswerLead {
   package let cause: RichText
   package var harms: [IncidentSummary.HarmLine] { summary.harms }
   package var story: RichText { summary.story }
-  /// Empty unless the incident is over; otherwise the tasks that follow are that step.
-  package var step: RichText { incident.isOver ? summary.step : RichText() }
+  /// While the incident goes on, only its stopgap, because the tasks that follow are the repair.
+  package var step: RichText { incident.isOver ? summary.step : summary.stopgap }
+  /// The step for a summary that is too long to leave it to the tasks.
+  package var earlyStep: RichText { step.isEmpty ? summary.step : step }
   /// The topics that the rest of the answer must not repeat.
   var selection: StatementSelection { summary.selection(withStep: incident.isOver) }
 
@@ -23,7 +25,6 @@ package struct AnswerLead {
     } else {
       cause = summary.cause
     }
-
   }
 
   private static func needsSummary(_ incident: Incident, in facts: Facts) -> Bool {

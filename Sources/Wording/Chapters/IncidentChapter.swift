@@ -92,7 +92,8 @@ package struct IncidentChapter {
     if detail.hasReach, let reach = ReachTable(wording).table(of: incident) {
       cause.append(.table(reach))
     }
-    let followUp = builder.items(.action, of: statements)
+    // The actions of several incidents are one list at the end of the report.
+    let followUp = wording.incidents.count > 1 ? [] : builder.items(.action, of: statements)
 
     let parts: [(WordingHeading, [DocumentBlock])] = [
       (.summary, summary),

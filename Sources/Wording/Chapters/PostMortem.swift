@@ -37,6 +37,7 @@ package struct PostMortem: WordingClient {
       middle.insert(.heading(words(WordingPage.incidents), level: 2), at: 0)
     }
     middle += chapters.flatMap { blocks(of: $0, maxLines: freeLines) }
+    middle += wording.section(.actions, actions)
     return appendingAppendix(to: opening + middle + ending + KnownProblemsSection(wording).blocks())
   }
 
@@ -93,20 +94,29 @@ package struct PostMortem: WordingClient {
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }
 
-  /// A table of all incidents in time order; empty unless there are several.
+  /// A paragraph on all incidents and their table, the worst first; empty unless there are several.
   package var overview: [DocumentBlock] {
     guard hasSeveralIncidents else { return [] }
-    let rows = incidents.sorted(on: { $0.number ?? .max }, by: <).map { incident -> [RichText] in
+    let rows = incidents.map { incident -> [RichText] in
       let chapter = IncidentChapter(incident: incident, wording: wording)
+      let wrongTime =
+        incident.harm.isEmpty ? "–" : words(ReportSummary.wrongTime(incident.harm.rows))
       return [
         incident.number.map { "\($0)" } ?? "–", chapter.time, wording.chip(incident.severity),
-        IncidentSummary(incident, wording).title, chapter.state,
+        IncidentSummary(incident, wording).title, wrongTime, chapter.state,
       ]
     }
-    let note: WordingReport =
-      chapters.count < incidents.count ? .someChapters(count: chapters.count) : .allChapters
-    let table = wording.table([.number, .when, .severity, .incident, .state], rows)
-    return table + [.paragraph(words(note))]
+    let table = wording.table([.number, .when, .severity, .incident, .wrongTime, .state], rows)
+    let note =
+      chapters.count < incidents.count
+      ? [words(WordingReport.someChapters(count: chapters.count))] : []
+    return [.paragraph(ReportSummary(wording: wording).paragraph)] + table
+      + note.map { .paragraph($0) }
+  }
+
+  /// The actions of all chapters; empty unless there are several incidents.
+  package var actions: [DocumentBlock] {
+    hasSeveralIncidents ? ReportSummary(wording: wording).actions(of: chapters) : []
   }
 
   private var openTasks: [DocumentBlock] {

@@ -12,6 +12,8 @@ extension FollowMessage {
     package var summary: AlertSummary?
     /// The time of the message in the nodes' zone.
     package var time: String
+    /// Whether it gives the cause of symptoms that were announced before.
+    package var namesCause = false
 
     /// The rule of the finding that stands for an all-clear.
     package static let allClearRule = "all-clear"
@@ -58,7 +60,8 @@ extension FollowMessage {
       return Alert(
         finding: change.lead.representing(incident: id, severity: change.severity),
         title: both { text, _ in text.chatTitle }, change: change.kind.basic,
-        summary: details.isEmpty ? nil : AlertSummary(incidentID: id, text: details), time: time)
+        summary: details.isEmpty ? nil : AlertSummary(incidentID: id, text: details), time: time,
+        namesCause: change.kind == .cause)
     }
   }
 }

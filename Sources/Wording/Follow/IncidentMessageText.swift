@@ -206,8 +206,20 @@ struct IncidentMessageText: WordingClient {
     guard change.hasAdvice || change.kind == .new && ledIncident?.kind == .nodeProblem else {
       return builder?.safeToDeploy ?? RichText()
     }
+    if let builder, builder.incident.mainProblem == nil, change.lead.subject.ip != nil,
+      let own = builder.incident.unresolvedIssues.first(where: {
+        $0.subject.instanceOnly == change.lead.subject.instanceOnly
+      }),
+      builder.incident.unresolvedIssues.count > 1, let step = builder.step(for: own)
+    {
+      return words(WordingSummary.next(step: step))
+    }
     if let builder, [.nodeProblem, .hostLeft, .operation].contains(builder.incident.kind) {
-      let steps = [builder.nextStep(), builder.safeToDeploy].compactMap(\.self)
+      // A message has room for one step, and while lists are wrong the stopgap matters more.
+      let isHarming = !builder.incident.harm.isOver
+      let hasStopgap = isHarming && Stopgap(builder.incident, in: facts) != .nothing
+      let steps = [hasStopgap ? builder.stopgap : nil, builder.nextStep(), builder.safeToDeploy]
+        .compactMap(\.self)
       if steps.contains(where: { !$0.isEmpty }) { return steps.joined(separator: words.gap) }
     }
     // The rest of the advice for an issue is about its command, which a message does not have.

@@ -9,7 +9,7 @@ struct HarmWording: SectionBuilder {
 
   /// A statement for each kind of wrong listing, with the services in the order of their harm to the incident.
   func statements(on harm: Harm, in incident: Incident? = nil) -> [Statement] {
-    harm.impacts.map { Statement(on: $0.kind, sentences(on: $0, in: incident)) }
+    harm.impacts.map { statement(on: $0, in: incident) }
   }
 
   func text(on harm: Harm) -> RichText { wording.paragraph(statements(on: harm)) }
@@ -18,26 +18,34 @@ struct HarmWording: SectionBuilder {
     wording.paragraph(statements(on: harm).filter { $0.harmKind == .missing })
   }
 
-  private func sentences(on impact: Impact, in incident: Incident?) -> RichText {
-    guard let fates = Fates(impact.harm) else { return RichText() }
+  private func statement(on impact: Impact, in incident: Incident?) -> Statement {
+    guard let fates = Fates(impact.harm) else { return Statement(on: impact.kind, RichText()) }
     let nameLimit = fates.longest == nil ? Wording.maxNames : Wording.maxNames - 1
-    var sentences = [sentence(on: fates.main, impact.kind, in: incident, nameLimit: nameLimit)]
-    if let others = fates.others {
+    let main = sentence(on: fates.main, impact.kind, in: incident, nameLimit: nameLimit)
+    let others = fates.others.map { others in
       let count = others.harm.instanceCount
       let noun = impact.kind == .empty ? WordingFate.moreServices : WordingFate.moreInstances
       let more = Counted(noun(count), count)
       let likewise = impact.kind == .missing ? WordingFate.othersMissing : WordingFate.others
-      sentences.append(
-        say(
-          impact.harm.isOver ? likewise(more, place(others), time(others)) : .earlier(more: more)
-        ))
+      return say(
+        impact.harm.isOver ? likewise(more, place(others), time(others)) : .earlier(more: more))
     }
+    var record: RichText?
     if let longest = fates.longest, let first = longest.harm.first {
       let name = wording.subject(first.subject.serviceOnly)
-      let time = self.longest(of: longest.harm)
-      sentences.append(say(.longest(name: name, nodes: place(longest), time: time)))
+      record = say(
+        .longest(name: name, nodes: place(longest), time: self.longest(of: longest.harm)))
     }
-    return sentences.map(wording.asSentence).joined(separator: words.gap)
+    func paragraph(_ sentences: RichText?...) -> RichText {
+      sentences.compactMap(\.self).map(wording.asSentence).joined(separator: words.gap)
+    }
+    var statement = Statement(on: impact.kind, paragraph(main, others, record))
+    if let others = fates.others,
+      !impact.harm.isOver || others.harm.instanceCount < fates.main.harm.instanceCount
+    {
+      statement.brief = paragraph(main, record)
+    }
+    return statement
   }
 
   private func sentence(on fate: Fate, _ kind: HarmKind, in incident: Incident?, nameLimit: Int)

@@ -4,6 +4,8 @@ package struct IncidentSummary {
   package struct HarmLine {
     package let kind: HarmKind
     package let text: RichText
+    /// The same without the lesser harm.
+    package let brief: RichText
   }
 
   /// The headline of the incident, without a full stop.
@@ -16,6 +18,8 @@ package struct IncidentSummary {
   let harms: [HarmLine]
   /// The story of one or two instances, and whether it is over; may be empty.
   let story: RichText
+  /// What stops the harm of a node problem that goes on; the start of `step`, or empty.
+  let stopgap: RichText
   /// What to do; may be empty.
   let step: RichText
   /// The statements as a paragraph, which is complete without the title.

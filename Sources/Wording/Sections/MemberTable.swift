@@ -15,7 +15,10 @@ package struct MemberTable: SectionBuilder {
       (.instances, { $0.instanceCount.map { "\($0)" } }),
       (.connections, { $0.connectionCount.map { "\($0)" } }), (.stall, stall),
     ]
-    return all.filter { column in facts.members.contains { column.cell($0) != nil } }
+    let known = all.filter { column in facts.members.contains { column.cell($0) != nil } }
+    // Whoever has to log in to a node needs its address, unless its name says it.
+    let needsAddress = facts.members.contains { !$0.isWell && $0.distinctAddress != nil }
+    return known + (needsAddress ? [(.address, { $0.address.map(words.code) })] : [])
   }
 
   /// Nil if the input shows nothing about members beyond the name of one node.

@@ -59,10 +59,14 @@ package struct Statement {
   var label = RichText()
   /// Ids of the lines that the item cites.
   var evidence: [String] = []
+  /// How many of them it links to.
+  var maxLinks = 2
   /// True if it quotes a task to introduce the step, so that an output with the tasks omits it.
   var quotesTask = false
   /// The indices of the sentences that a shortened text keeps before all others.
   var keySentences = 0..<0
+  /// The text without the lesser harm, for an answer that is long.
+  var brief: RichText?
 
   init(on kind: HarmKind, _ text: RichText, topic: Topic? = nil) {
     self.init(.harm, text, topic: topic)

@@ -36,7 +36,10 @@ struct FollowUpSteps: IncidentPart {
   private var consumerCheck: [Statement] {
     guard !incident.harm.emptiness.isEmpty, facts.applications.isEmpty else { return [] }
     let time = wording.period(incident.harm.interval, isOver: incident.harm.isOver)
-    return [Statement(.action, words(WordingAction.checkConsumers(time: time)))]
+    let check = WordingAction.checkAllConsumers.message
+    return [
+      Statement(.action, words(WordingAction.checkConsumers(time: time)), topic: .advice(check))
+    ]
   }
 
   /// The checks that can find the reason for the trigger, which lies outside the logs; one for all nodes of a kind.

@@ -69,6 +69,8 @@ struct IncidentCause: IncidentPart {
     let name = Self.name(of: problem, on: nodes).map { words($0) }
     let title = name ?? wording.localized(problem.title)
     var statements = [explain(wording.dated(title, alike.faultInterval, isOver: problem.isOver))]
+    // A stall takes three lines to show: those around the silence, and a peer's failure within it.
+    statements[0].maxLinks = 3
     // The text of one restart would hide the others.
     if alike.count == 1 {
       statements.append(StatementBuilder(wording).statement(.explanation, textOf: problem))
@@ -135,7 +137,12 @@ struct IncidentCause: IncidentPart {
     return incident.harm.byMechanism.compactMap { harm -> Item? in
       guard var item = mechanism(of: harm) else { return nil }
       let count = harm.instanceCount
-      if harm.first?.kind == .missing {
+      if count == 1, incident.harm.instanceCount > 1, let row = harm.first, row.subject.isNamed {
+        let name = wording.instanceName(row.subject)
+        let label =
+          row.kind == .missing ? WordingRootCause.oneWasMissing : WordingRootCause.oneStayedListed
+        item.label = { label($0, name) }
+      } else if harm.first?.kind == .missing {
         item.label = { .wereMissing(certainty: $0, count: count) }
       } else if incident.harm.instanceCount > 1 {
         item.label = { .stayedListed(certainty: $0, count: count) }

@@ -21,9 +21,13 @@ extension IncidentSummary {
     cause = wording.paragraph(Array(said.prefix(1)))
     let rest = said.dropFirst().grouped(by: \.harmKind)
     harms = rest.compactMap { line in
-      line[0].harmKind.map { HarmLine(kind: $0, text: wording.paragraph(line)) }
+      let brief = wording.paragraph(line.map { Statement(.harm, $0.brief ?? $0.text) })
+      return line[0].harmKind.map {
+        HarmLine(kind: $0, text: wording.paragraph(line), brief: brief)
+      }
     }
     story = wording.paragraph(said.dropFirst().filter { $0.harmKind == nil })
+    stopgap = builder.stopgap ?? RichText()
     step = wording.paragraph(statements.filter { $0.role == .step || $0.quotesTask })
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
     var described = incident.callFindings.map(\.id)

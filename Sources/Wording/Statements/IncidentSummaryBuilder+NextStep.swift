@@ -4,6 +4,37 @@ extension IncidentSummaryBuilder {
   /// The task that comes before the step against a node problem's cause.
   var urgentTask: Diagnosis.Task? { incident.tasks.first { $0.isCertain || $0.isAboutOperation } }
 
+  /// What stops the harm until the repair is done, with its cost.
+  var stopgap: RichText? {
+    guard let stopgap = Stopgap(incident, in: facts) else { return nil }
+    let text: WordingStopgap =
+      switch stopgap {
+      case .stopProvider: .stopProvider
+      case .takeOffline: .takeOffline
+      case .stopNodes(let nodes): .stopNodes(nodes: NameList(nodes))
+      case .pauseChanges: .pauseChanges
+      case .wait: .wait
+      case .nothing: .nothing
+      }
+    return words(text)
+  }
+
+  /// The addresses of the nodes that an ongoing problem blames, unless their names say them.
+  var addresses: RichText? {
+    guard let problem = incident.mainProblem, !problem.isOver, facts.nodes.count > 1 else {
+      return nil
+    }
+    let places = facts.members.filter { problem.nodes.contains($0.node) }.compactMap {
+      member -> RichText? in
+      guard let address = member.distinctAddress else { return nil }
+      return words(WordingStopgap.address(address: words.code(address), node: member.node))
+    }
+    return places.isEmpty
+      ? nil
+      : wording.asSentence(
+        wording.abbreviatedList(places, Wording.maxNames, separator: words.listComma))
+  }
+
   /// The first task and, after a node problem, the step against its cause.
   func nextStep() -> RichText {
     var steps = mainSteps().compactMap(\.self)

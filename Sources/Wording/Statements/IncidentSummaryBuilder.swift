@@ -57,6 +57,8 @@ struct IncidentSummaryBuilder: WordingClient {
     draft.statements = failedCalls() + dropWording.statements(on: incident) + draft.statements
 
     draft.add(.state, safeToDeploy)
+    draft.add(.state, addresses)
+    draft.add(.step, stopgap)
     draft.add(.step, nextStep())
     let order = incident.harmOrder
     func rank(_ statement: Statement) -> (Statement.Role, Int) {

@@ -16,7 +16,7 @@ struct StatementBuilder: SectionBuilder {
   func items(_ role: Statement.Role, of statements: [Statement]) -> [RichText] {
     statements.filter { $0.role == role }.grouped(by: \.item).map { item in
       let text = [item[0].label, wording.paragraph(item)].joined(separator: words.gap)
-      let links = item[0].evidence.distinct.prefix(2).map(wording.link)
+      let links = item[0].evidence.distinct.prefix(item[0].maxLinks).map(wording.link)
       return ([text] + links).joined(separator: " ")
     }
   }

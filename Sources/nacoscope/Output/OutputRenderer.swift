@@ -86,9 +86,10 @@ struct OutputRenderer {
 }
 
 extension OutputRenderer {
-  /// Lets the short answer say why the exit status is 1.
+  /// With `-v`, lets the short answer say why the exit status is 1.
   mutating func explainExitStatus(of diagnosis: Diagnosis, _ given: Options) {
-    options.exitsWithFindings = ExitStatus(of: diagnosis, given) == .findings
+    options.exitsWithFindings =
+      given.verbosity == .verbose && ExitStatus(of: diagnosis, given) == .findings
     stdoutOptions.exitsWithFindings = options.exitsWithFindings
   }
 }

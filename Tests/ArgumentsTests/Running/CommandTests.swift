@@ -98,7 +98,12 @@ struct CommandTests {
     #expect(Nacoscope.run(around, FakeEngine(report: report(.warning))) == .findings)
     #expect(shown.err.hasPrefix("wrote \u{1B}]8;;file://") && shown.err.contains("%20a.md\u{1B}"))
     #expect(
-      shown.err.contains(" KB)\nNothing to do now. The exit status is 1 because"), "\(shown.err)")
+      shown.err.hasSuffix(" KB)\nNothing to do now.\n"), "\(shown.err)")
+    let verbose = FakeProcess()
+    let words = ["logs", "-o", file.path, "--force", "-v"]
+    _ = Nacoscope.run(
+      verbose.processEnvironment(words, terminal: true), FakeEngine(report: report(.warning)))
+    #expect(verbose.err.contains("Nothing to do now. The exit status is 1 because"))
   }
 
   @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {

@@ -58,7 +58,7 @@ struct CauseAndActionTests {
         "Why 4 instances stayed listed (likely): The offline state did not reach node3 in time.",
         "Why 3 instances were missing (likely): node2 removed the copies of connections that were still open.",
         "Why 2 instances were missing (likely): The providers lost their gRPC connections.",
-        "Why 1 instance was missing (likely): HTTP heartbeats did not reach the node that checked them.",
+        "Why 10.0.0.1:80 (a) was missing (likely): HTTP heartbeats did not reach the node that checked them.",
       ])
   }
 

@@ -47,7 +47,7 @@ struct WordingTests {
   private static let uneven = [
     "WordingSummary.emptied", "WordingSummary.stillEmpty", "WordingSummary.emptyTitle",
     "WordingStatusVerdict.stillListed", "WordingTrace.kind", "WordingTrace.possible",
-    "WordingStatusVerdict.alsoListed",
+    "WordingStatusVerdict.alsoListed", "WordingOverall.ofIncidents",
   ]
 
   /// The placeholder names in a template, without plural forms and conditions, which differ between the languages.

@@ -72,6 +72,9 @@ def check_answer(tally: Tally, answer: str, report: tool.Json) -> None:
         tally.check("steps", step is not None, problem)
         if place == 0:
             line = None if step is None else first_line + text.count("\n", 0, step)
+            # A long summary has the first step right after its cause.
+            if early := re.search(r"^(?:Next step:|For now,) ", answer, re.M):
+                line = 1 + answer.count("\n", 0, early.start())
             tally.check("first-step", line is not None and line <= MAX_STEP_LINE, f"line {line}")
 
 

@@ -1,7 +1,7 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    agreement, all_clear, api, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
+    agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
     habits, harm, kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state,
     questions, releases, replay, report, same_answer, short_answer, stepped_replay, tables, traps,
     unhealthy, unread, without,
@@ -36,6 +36,7 @@ SCORERS: dict[str, Scorer] = {
     "unread": unread.score,
     "deliveries": deliveries.score,
     "tables": tables.score,
+    "cited": cited.score,
     "exports": exports.score,
     "habits": habits.score,
     "releases": releases.score,

@@ -68,6 +68,7 @@ extension ServiceHistory {
   /// Describes the service if no node that was running at `moment` offers an instance.
   func emptied(peakCount: Int, at moment: Instant) -> ClusterState.EmptyService? {
     var last: VisibilityTransition?
+    var hiddenAt = Instant.distantFuture
     var hidden = 0
     let informative = running(at: moment).filter { !$0.namesNoPublisher }
     // Only a complete list reveals instances registered before the logs begin.
@@ -87,10 +88,17 @@ extension ServiceHistory {
       {
         last = own
       }
+      // The last instance went offline before it left.
+      if replay.transitions.last?.kind == .gone, let offline = replay.transitions.dropLast().last,
+        offline.kind == .hidden, replay.transitions.last?.wasShown == false
+      {
+        hiddenAt = min(hiddenAt, offline.changedAt)
+      }
     }
     return last.map {
       ClusterState.EmptyService(
         service: service, peakCount: peakCount, hidden: hidden, last: $0,
+        since: min($0.changedAt, hiddenAt),
         nodes: (listed.isEmpty ? informative : listed).map(\.node))
     }
   }

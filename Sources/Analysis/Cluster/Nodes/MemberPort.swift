@@ -24,7 +24,7 @@ package enum MemberPort: Int, Sendable {
     return "\(host):\(port.map { $0 - rawValue } ?? 8_848)"
   }
 
-  private static func split(_ address: String) -> (host: Substring, port: Int?) {
+  package static func split(_ address: String) -> (host: Substring, port: Int?) {
     guard let colon = address.lastIndex(of: ":"),
       let port = UInt16(address[address.index(after: colon)...])
     else { return (address[...], nil) }

@@ -48,7 +48,7 @@ extension ClusterState {
     guard toUnknown.outages(in: period).isEmpty else { return .unknown }
     // A success at either end may lie outside the fault.
     let slack = (period.upperBound - period.lowerBound) / 4
-    if history.hasSuccess(in: (period.lowerBound + slack)...(period.upperBound - slack)) {
+    if history.firstSuccess(in: (period.lowerBound + slack)...(period.upperBound - slack)) != nil {
       return .works
     }
     let wouldFail =

@@ -18,6 +18,9 @@ struct LinkHistory: Sendable {
     var until: Instant
     /// True if a request had succeeded since the outage before it.
     var isRelapse: Bool
+    /// The first line that logs a failure, or else the first that implies one.
+    var line: Citation
+    var isInferred: Bool
   }
 
   private static let maxCount = 4_096
@@ -25,42 +28,56 @@ struct LinkHistory: Sendable {
   /// In time order.
   private var outages: [Outage] = []
   /// The successes while some direction failed, at most one in each round of verifications.
-  private var successes: [Instant] = []
+  private var successes: [Citation] = []
 
   /// Records a failure, and returns whether it begins an outage; `followsSuccess` is true if its line says so.
-  mutating func recordFailure(at moment: Instant, maxGapMs: Int64, followsSuccess: Bool) -> Bool {
-    let success = successes.last ?? .distantPast
+  mutating func recordFailure(_ event: Event, maxGapMs: Int64, followsSuccess: Bool) -> Bool {
+    let (moment, success) = (event.at, successes.last?.at ?? .distantPast)
     // A request that was under way fails after a later one has succeeded.
     let isOverdue = moment - success < NacosTiming.reportTimeout + Tolerance.sameMoment
-    guard let last = outages.last else { return begin(at: moment, isRelapse: followsSuccess) }
+    guard let last = outages.last else { return begin(event, isRelapse: followsSuccess) }
     if success > last.until {
-      return !isOverdue && begin(at: moment, isRelapse: true)
+      return !isOverdue && begin(event, isRelapse: true)
     }
     // Each Raft group reports the same failure.
     if followsSuccess && moment - last.from > NacosTiming.electionTimeout
       || moment - last.until > maxGapMs
     {
-      return begin(at: moment, isRelapse: followsSuccess)
+      return begin(event, isRelapse: followsSuccess)
     }
     outages[outages.count - 1].until = max(last.until, moment)
+    if last.isInferred, !Self.isInferred(event) {
+      (outages[outages.count - 1].line, outages[outages.count - 1].isInferred) = (
+        Citation(event), false
+      )
+    }
     return false
   }
 
-  private mutating func begin(at moment: Instant, isRelapse: Bool) -> Bool {
+  /// Whether a line says only that the peer counts as unhealthy.
+  private static func isInferred(_ event: Event) -> Bool {
+    event.kind == .memberUnhealthy || event.kind == .distroVerifyCancelled
+  }
+
+  private mutating func begin(_ event: Event, isRelapse: Bool) -> Bool {
     if outages.count == Self.maxCount { outages.removeFirst(Self.maxCount / 4) }
-    let start = max(moment, outages.last?.until ?? moment)
-    outages.append(Outage(from: start, until: start, isRelapse: isRelapse))
+    let start = max(event.at, outages.last?.until ?? event.at)
+    outages.append(
+      Outage(
+        from: start, until: start, isRelapse: isRelapse, line: Citation(event),
+        isInferred: Self.isInferred(event)))
     return true
   }
 
-  mutating func recordSuccess(at moment: Instant) {
-    if let last = successes.last, moment - last < NacosTiming.distroVerify,
+  mutating func recordSuccess(_ event: Event) {
+    let moment = event.at
+    if let last = successes.last?.at, moment - last < NacosTiming.distroVerify,
       last > outages.last?.until ?? .distantPast || moment < last
     {
       return
     }
     if successes.count == Self.maxCount { successes.removeFirst(Self.maxCount / 4) }
-    successes.append(moment)
+    successes.append(Citation(event))
   }
 
   /// The outages that share some time with a period.
@@ -70,9 +87,10 @@ struct LinkHistory: Sendable {
     }
   }
 
-  func hasSuccess(in period: ClosedRange<Instant>) -> Bool {
-    let index = successes.partitioningIndex { $0 >= period.lowerBound }
-    return index < successes.count && successes[index] <= period.upperBound
+  func firstSuccess(in period: ClosedRange<Instant>) -> Citation? {
+    let index = successes.partitioningIndex { $0.at >= period.lowerBound }
+    return index < successes.count && successes[index].at <= period.upperBound
+      ? successes[index] : nil
   }
 }
 

@@ -11,6 +11,8 @@ package final class NodeObservations {
   /// The receiver is `.none` for all addresses of no known node.
   private(set) var distroLinks = LinkTable()
   private(set) var raftLinks = LinkTable()
+  /// Only successes, which tell a closed Raft port from a cut.
+  private(set) var syncsWhileRaftFails = LinkTable()
   /// The connections that were opened in a direction whose Raft requests were failing, in time order.
   package private(set) var raftReconnects:
     [(direction: Direction, line: Citation, failingSince: Instant)] = []
@@ -24,6 +26,7 @@ package final class NodeObservations {
   package private(set) var revision = 0
   private var timerLines = IDMap<NameID, TimerHistory.Line>()
   private var lastDistroFailure = Instant.distantPast
+  private var lastRaftFailure = Instant.distantPast
 
   init(nodeCount: Int) {
     sends = Array(repeating: [:], count: nodeCount + 1)
@@ -86,15 +89,20 @@ package final class NodeObservations {
   /// Records the outcome of a member report, a sync or a verification.
   func recordDistro(_ event: Event, _ cluster: ClusterState) {
     let isSuccess = event.kind == .distroEnd && event.flags.contains(.ok)
+    if isSuccess, event.at - Tolerance.raftErrorGap <= lastRaftFailure,
+      let direction = direction(of: event, cluster)
+    {
+      syncsWhileRaftFails[direction].recordSuccess(event)
+    }
     // Successes are most lines of a healthy cluster, and say something only beside a failure.
     if isSuccess, event.at - Tolerance.retryGap > lastDistroFailure { return }
     guard let direction = direction(of: event, cluster) else { return }
     guard !isSuccess else {
-      return distroLinks[direction].recordSuccess(at: event.at)
+      return distroLinks[direction].recordSuccess(event)
     }
     lastDistroFailure = max(lastDistroFailure, event.at)
     let isNew = distroLinks[direction].recordFailure(
-      at: event.at, maxGapMs: cluster.tolerance(at: event.at).reportGap, followsSuccess: false)
+      event, maxGapMs: cluster.tolerance(at: event.at).reportGap, followsSuccess: false)
     if isNew { revision += 1 }
   }
 
@@ -134,8 +142,9 @@ package final class NodeObservations {
   /// Records a Raft request that failed, or an error about a peer in the Raft log.
   func recordRaftFailure(_ event: Event, _ cluster: ClusterState) {
     guard let direction = direction(of: event, cluster), !direction.to.isNone else { return }
+    lastRaftFailure = max(lastRaftFailure, event.at)
     let isNew = raftLinks[direction].recordFailure(
-      at: event.at, maxGapMs: Tolerance.raftErrorGap,
+      event, maxGapMs: Tolerance.raftErrorGap,
       followsSuccess: event.kind == .raftRpcFailed && event.consecutiveErrorCount == 1)
     if isNew { revision += 1 }
   }

@@ -11,6 +11,8 @@ extension ClusterState {
     package var hidden: Int
     /// The transition that emptied the service, on the first node to log it.
     package var last: VisibilityTransition
+    /// Earlier than that if the last instance was offline before it left.
+    package var since: Instant
     /// The nodes whose logs show the service.
     package var nodes: [NodeID]
   }

@@ -49,6 +49,13 @@ extension ShortAnswerBuilder {
         commands: group.all.compactMap(\.command).map(words.text),
         isPodFault: first.pod != nil && first.minSeverity >= .warning,
         failedOperations: caused.compactMap(failedOperation), evidence: first.evidence)
+      // As code, the command is not broken across lines.
+      if let test = first.test, let step = entry.statements.firstIndex(where: { $0.role == .step })
+      {
+        entry.statements[step].text = entry.statements[step].text.plainText
+          .split(separator: words.text(test), omittingEmptySubsequences: false)
+          .map { RichText(String($0)) }.joined(separator: words.code(test))
+      }
       if first.isOver {
         let isRoutine = facts.nodes.count == 1 && first.isPlainDowntime && effects.isEmpty
         entry.weight = isRoutine ? .context : .outage

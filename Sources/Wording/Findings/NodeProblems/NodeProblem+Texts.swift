@@ -15,6 +15,9 @@ extension Facts.NodeProblem {
   /// A shell command that repairs the problem.
   var command: InputText? { wording?.details.resetPeers?.command }
 
+  /// A shell command that tests whether the problem goes on; the advice has it.
+  var test: InputText? { wording?.probe?.command }
+
   /// The title in the present tense.
   var titleAtStart: Message { wording?.filledTemplates.ongoingTitle ?? title }
 

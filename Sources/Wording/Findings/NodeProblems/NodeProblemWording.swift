@@ -65,10 +65,19 @@ struct NodeProblemWording {
       texts.advice = [WordingTask.openPort(port: problem.port).message]
     }
     if problem.kind == .unidentified { describeUnidentified(&texts) }
+    if let probe, let first = texts.advice.first {
+      let test = WordingTask.probe(command: probe.command, node: probe.from)
+      texts.advice[0] = [first, test.message].paragraph
+    }
     if problem.isShared {
       texts.text = [texts.text, WordingUnidentified.sharedHost.message].paragraph
     }
     return texts
+  }
+
+  /// The test of the connection that fails.
+  var probe: Facts.NodeProblem.Details.Probe? {
+    problem.isOver || names != nil ? nil : details.probe
   }
 
   var filledTemplates: ProblemTexts {
