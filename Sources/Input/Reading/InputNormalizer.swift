@@ -37,11 +37,9 @@ package final class InputNormalizer: @unchecked Sendable {
     guard let descriptor = try? OpenFile(path) else { return nil }
     let end = descriptor.status.flatMap { descriptor.bytes(before: $0.size, maxCount: 32) } ?? []
     let sample = Sample(plainReader(descriptor), endsInUTF16: TextEncoding.endsInUTF16(end[...]))
-    // Joining rows is a repair: it looks for records, which a wrapper or a layout would hide.
-    let forms = sample.forms.prefix { if case .folded = $0 { false } else { true } }
-    guard !forms.isEmpty else { return nil }
+    guard !sample.forms.isEmpty else { return nil }
     return copy(of: path) { file throws(SystemError) in
-      try convert(path, plainReader(descriptor), Array(forms)) { text, _ throws(SystemError) in
+      try convert(path, plainReader(descriptor), sample.forms) { text, _ throws(SystemError) in
         try file.write(text)
       }
     }

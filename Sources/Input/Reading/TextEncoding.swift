@@ -41,6 +41,8 @@ enum TextEncoding: Hashable, Sendable {
     }
   }
 
+  var isFolded: Bool { if case .folded = self { true } else { false } }
+
   /// Whether the format can name the host or pod that wrote each line.
   var namesWriters: Bool {
     switch self {

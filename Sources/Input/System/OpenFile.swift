@@ -220,7 +220,10 @@ package enum SmallFile {
 
   /// Decodes a text file, detecting its encoding.
   package static func text(_ bytes: [UInt8]) -> String {
-    guard let form = TextEncoding(bytes[...]) else { return String(decoding: bytes, as: UTF8.self) }
+    // A line of a settings file may have the width of a terminal by accident.
+    guard let form = TextEncoding(bytes[...]), !form.isFolded else {
+      return String(decoding: bytes, as: UTF8.self)
+    }
     return String(decoding: TextDecoder(form).decode(bytes[...], isLast: true), as: UTF8.self)
   }
 

@@ -4,7 +4,7 @@ from . import (
     agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
     habits, harm, kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state,
     questions, releases, replay, report, same_answer, short_answer, stepped_replay, tables, traps,
-    unhealthy, unread, without,
+    unhealthy, unread, without, wrapped,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
@@ -50,6 +50,7 @@ SCORERS: dict[str, Scorer] = {
     "replay": replay.score,
     "stepped-replay": stepped_replay.score,
     "field": field.score,
+    "wrapped": wrapped.score,
     "outside": outside.score,
     "api": api.score,
     "followed-answers": followed.score,
