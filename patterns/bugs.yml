@@ -120,3 +120,4 @@
   shown-by: [lost-in-restart]
   mechanism: {en: 'when several nodes restart together, a peer''s snapshot deletes new registrations', zh: '多个节点同时重启时，其他节点的快照会删除新的注册'}
   workaround: {en: 'restart the nodes one by one', zh: '逐个重启节点'}
+  remains: {en: 'With the fix, a restarted node lacks the instances of gRPC clients for some seconds.', zh: '修复后，重启的节点会在几秒内缺少 gRPC 客户端的实例。'}

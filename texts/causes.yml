@@ -318,7 +318,7 @@ NodeSign:
   isUnlisted: {en: 'the member lists differ', zh: '成员列表不一致'}
   isOutsideGroup: {en: 'a Raft group lacks the node', zh: 'Raft 组中没有该节点'}
   hasLostAddresses: {en: 'a Raft group has unknown addresses', zh: 'Raft 组中有未知地址'}
-  checksIdentity: {en: 'the nodes began to check their server identity', zh: '节点开始校验服务端身份'}
+  checksIdentity: {en: 'the nodes check their server identity', zh: '节点在校验服务端身份'}
   isMissed: {en: 'requests between nodes failed', zh: '节点之间的请求失败'}
   lacksLeader: {en: 'Raft had no leader there', zh: '该处的 Raft 没有 Leader'}
   worksSometimes: {en: 'other requests succeeded in between', zh: '其间也有请求成功'}

@@ -3,6 +3,7 @@
 #   proves    what one line proves (events only)
 #   not       what people conclude from it although it does not say so (events only)
 #   shows     expiry     the node removed an instance, or marked it unhealthy, for lack of heartbeats
+#             loss       a connection ended although nobody asked for that
 #             removal    an instance, client or service left a list
 #             addition   an instance, client or service entered a list
 #             heartbeat  a heartbeat of an instance arrived
@@ -163,8 +164,8 @@ switch-changed:
     zh: '不能证明其他节点已采用，也不能证明之后未改回：放在请求体里的修改不会记录'
   shows: change
   once:
-    en: 'A switch affects all services: it can turn off health checks, pushes or the sync.'
-    zh: '开关影响所有服务：它可以关闭健康检查、推送或同步。'
+    en: 'A switch affects all services: it can turn off health checks or pushes, or make every node responsible for them.'
+    zh: '开关影响所有服务：它可以关闭健康检查或推送，或让每个节点都成为责任节点。'
   repeats:
     en: 'Switches are set again and again. The last value counts, for all services.'
     zh: '开关被反复设置，以最后的值为准，且影响所有服务。'
@@ -314,8 +315,8 @@ unhealthy:
     zh: '不能证明有人将其下线：IP-DISABLED 表示不健康，并非 enabled=false'
   shows: expiry
   once:
-    en: 'Consumers do not call it until the next heartbeat arrives. By default it is removed after 30 s without one.'
-    zh: '下一次心跳到达前，消费者不会调用它。默认 30 秒没有心跳即被移除。'
+    en: 'Consumers avoid it, unless no instance is healthy: then 1.x serves all, and 2.x may. By default, 30 s without heartbeats remove it.'
+    zh: '消费者不会调用它，除非已没有健康实例：此时 1.x 会返回全部实例，2.x 也可能如此。默认 30 秒没有心跳即被移除。'
   repeats:
     en: 'Heartbeats keep coming late or not at all. An instance that becomes unhealthy repeatedly recovered in between, so its calls come and go.'
     zh: '心跳持续迟到或缺失。同一实例反复变为不健康，说明其间恢复过，调用时有时无。'
@@ -593,8 +594,8 @@ snapshot-loaded:
   not: {en: 'that loading from other nodes failed too', zh: '不能证明其他对等节点也无法提供数据'}
   shows: transfer
   once:
-    en: 'A starting node has incomplete lists until one such load succeeds.'
-    zh: '启动中的节点在某次加载成功之前，列表是不完整的。'
+    en: 'A starting node has incomplete lists before such a load. From 2.5.5 and {since:snapshotLacksConnections} on, gRPC instances follow only seconds later.'
+    zh: '启动中的节点在加载之前，列表是不完整的。2.5.5 和 {since:snapshotLacksConnections} 起，gRPC 实例还要再晚几秒才到。'
   repeats:
     en: 'The load is repeated, so it keeps failing or the node keeps restarting. Its lists may be incomplete.'
     zh: '加载反复进行，说明它持续失败或节点反复重启，其列表可能不完整。'
@@ -641,8 +642,8 @@ push-scheduled:
     en: 'Lists are pushed again and again, so instances keep coming, going or changing their health.'
     zh: '列表被反复推送，说明实例在不断进出或健康状态在变化。'
   decides:
-    en: 'Search naming-push.log for "received ack" and the IP of the subscriber.'
-    zh: '在 naming-push.log 中搜索“received ack”和订阅者的 IP。'
+    en: 'Search naming-push.log for the IP of the subscriber: "received ack" before 2.2, and "PUSH-SUCC" from 2.0 on.'
+    zh: '在 naming-push.log 中搜索订阅者的 IP：2.2 之前看“received ack”，2.0 起看“PUSH-SUCC”。'
   patterns: [naming-push.udp-sent, naming-push.queued]
 push-failed:
   proves: {en: 'this push of a change did not reach that subscriber', zh: '这次推送未能通知该订阅者'}
@@ -781,6 +782,9 @@ registered:
 reached:
   proves: {en: 'this application has a connection to a server that it needs', zh: '本应用已连上它依赖的服务端'}
   not: {en: 'that its requests there work', zh: '不能证明其请求都能成功'}
+client-closed:
+  proves: {en: 'this program closed one of its Nacos clients itself', zh: '本程序主动关闭了一个 Nacos 客户端'}
+  not: {en: 'that the program stops: it may have other clients', zh: '不能证明程序正在停止：它可能还有其他客户端'}
 consumer-added:
   proves: {en: 'the Nacos client of this application has that instance in its list', zh: '本应用的 Nacos 客户端列表中已有该实例'}
   not: {en: 'that the instance answers, or that the load balancer uses it yet', zh: '不能证明实例可访问，也不能证明负载均衡器已开始使用它'}
@@ -854,8 +858,8 @@ raft-no-leader:
     en: 'An election normally takes seconds. Until it ends, persistent instances cannot be changed through this node.'
     zh: '选举通常只需几秒。结束之前无法通过本节点修改持久实例。'
   repeats:
-    en: 'Persistent instances, services and switches cannot be changed through this node. Ephemeral instances do not need raft.'
-    zh: '无法通过本节点修改持久实例、服务和开关。临时实例不依赖 Raft。'
+    en: 'Persistent instances, services and switches cannot be changed here. Before {since:servesWithoutLeader}, a node that never had a leader also refuses HTTP clients.'
+    zh: '无法通过本节点修改持久实例、服务和开关。{since:servesWithoutLeader} 之前，启动后从未有过 Leader 的节点还会拒绝 HTTP 客户端。'
   decides:
     en: 'Check that more than half of the members run and reach each other, and that all have the same conf/cluster.conf.'
     zh: '确认过半成员在运行且互相可达，并且各节点的 conf/cluster.conf 相同。'
@@ -1333,6 +1337,71 @@ client-already-gone:
     zh: '请求持续被忽略，这些客户端的实例可能缺失。'
   decides: client-disconnect
   patterns: [naming-server.client-already-gone]
+client-vanished:
+  shows: loss
+  once:
+    en: 'It had not deregistered, so its process was killed or its connection was cut. Consumers lose the instance until it registers again.'
+    zh: '它没有先注销，说明进程被强制终止或连接被切断。重新注册之前，消费者将失去该实例。'
+  repeats: connection-ended
+  decides:
+    en: 'The log of that application shows whether it was restarted or only connected again.'
+    zh: '该应用的日志可以看出它是重启了，还是只是重新连接。'
+application-stopping:
+  shows: change
+  once:
+    en: 'Its instances leave the lists. Later requests of this client fail, whatever the server and the network do.'
+    zh: '其实例将离开列表。此后该客户端的请求都会失败，与服务端和网络无关。'
+  repeats:
+    en: 'The application is stopped again and again, or it keeps creating and closing clients.'
+    zh: '应用被反复停止，或在不断创建、关闭客户端。'
+  decides:
+    en: 'If it should have kept running, find the code that calls shutDown().'
+    zh: '若它本应继续运行，请查找调用 shutDown() 的代码。'
+  patterns: [client-naming.closes]
+connection-ended:
+  shows: loss
+  once:
+    en: 'A gRPC connection was lost or closed. A client that still runs connects again, and its instances are missing until then.'
+    zh: '一个 gRPC 连接已中断或关闭。仍在运行的客户端会重新连接，在此之前其实例不在列表中。'
+  repeats:
+    en: 'Connections are lost again and again. Equal gaps point to a timeout of a proxy, load balancer or firewall.'
+    zh: '连接反复中断。间隔相同通常说明代理、负载均衡或防火墙设置了超时。'
+  decides:
+    en: 'Compare the gaps with the timeouts of whatever forwards port 9848. nacos.log of the server shows whether it restarted.'
+    zh: '请将间隔与转发 9848 端口的设备的超时设置对比。服务端是否重启过见其 nacos.log。'
+  patterns:
+    - remote-client.connecting
+    - remote-client.stream-error
+    - client-sdks.connection-lost
+    - remote-client.reconnect-failed
+    - remote-client.abandoned
+    - remote-client.disconnected
+    - client-config.disconnected
+    - client-naming.reconnected
+    - nacos.config-listen
+    - remote.transport-terminated
+endpoint-registered:
+  shows: addition
+  once:
+    en: 'The endpoint is an instance of a service, and stays listed while its heartbeats arrive.'
+    zh: '该端点是某个服务的实例，只要心跳持续到达就保留在列表中。'
+  repeats: client-change
+  decides: client-connect
+  patterns: [access.v3.agent-register]
+endpoint-renewed:
+  shows: heartbeat
+  once:
+    en: 'Without such requests, the endpoints of the agent become unhealthy after 15 s, and are removed after 30 s.'
+    zh: '没有此类请求时，该 Agent 的端点在 15 秒后变为不健康，30 秒后被移除。'
+  repeats: {en: 'The agent runs, and reaches this node.', zh: '该 Agent 在运行，且能访问本节点。'}
+  decides: client-connect
+  patterns: [access.v3.agent-beat]
+endpoint-removed:
+  shows: removal
+  once: client-remove
+  repeats: client-remove
+  decides: client-connect
+  patterns: [access.v3.agent-deregister]
 metadata-kept:
   shows: change
   once:
@@ -1424,6 +1493,22 @@ raft-election:
     zh: '1.x 的旧 Raft 持续投票，没有稳定的 Leader。过半成员启动之前属正常。'
   decides: raft-no-leader
   patterns: [naming-raft.v1-election]
+config-group-leaderless:
+  shows: change
+  once: raft-pre-vote
+  repeats:
+    en: 'This group holds the embedded database, so configurations cannot be published without its leader. Offlines and instances have other groups.'
+    zh: '该组保存内嵌数据库，没有 Leader 就无法发布配置。上下线状态和实例属于其他组。'
+  decides: raft-pre-vote
+new-group-leaderless:
+  shows: change
+  once:
+    en: 'That is normal at a start, and in an upgrade until most members have this group.'
+    zh: '启动时，以及升级过程中多数成员还没有该组时，这是正常现象。'
+  repeats:
+    en: 'This group holds locks or the states of plugins, and no instances. In an upgrade it has no leader until most members are done.'
+    zh: '该组保存锁或插件状态，不涉及实例。升级期间，多数成员完成升级之前它没有 Leader。'
+  decides: raft-pre-vote
 raft-data:
   shows: transfer
   once:
@@ -1442,8 +1527,8 @@ raft-failed:
     en: 'A change of persistent instances, services or switches may be missing on a node.'
     zh: '某个节点可能缺少持久实例、服务或开关的一次变更。'
   repeats:
-    en: 'Persistent instances, services or switches may stay out of date. Registrations of ephemeral instances do not need raft.'
-    zh: '持久实例、服务或开关可能一直得不到更新。临时实例的注册不依赖 Raft。'
+    en: 'Persistent instances, services or switches may stay out of date. Ephemeral instances are not stored in raft.'
+    zh: '持久实例、服务或开关可能一直得不到更新。临时实例不保存在 Raft 中。'
   decides:
     en: 'Read the stack trace in naming-raft.log. If it names a peer, check that node; otherwise check the disk of this one.'
     zh: '查看 naming-raft.log 中的堆栈：若提到其他节点则检查该节点，否则检查本节点的磁盘。'

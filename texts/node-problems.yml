@@ -68,6 +68,14 @@ identity:
   advice:
     - en: 'Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.'
       zh: '请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。'
+identityRefused:
+  title: {en: 'The other nodes refuse the server identity of {nodes}', zh: '其他节点拒绝了 {nodes} 的服务端身份'}
+  text:
+    en: 'For {time} {nodes} followed no raft leader, so it got no offline state. Its peers answered, so the ports are open. From {since:raftChecksIdentity} on, raft checks the identity even with logins off.'
+    zh: '{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到上下线状态。对方有应答，说明端口是通的。{since:raftChecksIdentity} 起，即使未开启鉴权，Raft 也会校验服务端身份。'
+  advice:
+    - en: 'Give {nodes} the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value as the others, then restart it.'
+      zh: '请为 {nodes} 设置与其他节点相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启该节点。'
 slow:
   title: {en: '{nodes} was slow', zh: '{nodes} 响应缓慢'}
   text:
@@ -394,8 +402,8 @@ addressChanged:
     en: 'The {nodes|address|addresses} of {nodes} changed, so raft has no leader'
     zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
   text:
-    en: 'The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.'
-    zh: '各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+    en: 'The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations over gRPC still work.'
+    zh: '各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；通过 gRPC 的注册不受影响。'
   advice:
     - en: 'Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline. Nacos 2.0 lacks it: there, give the nodes their old addresses back.'
       zh: '请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。'
@@ -403,8 +411,8 @@ singleAddressChanged:
   title: addressChanged
   ongoing: addressChanged
   text:
-    en: 'Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
-    zh: '它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+    en: 'Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations over gRPC still work.'
+    zh: '它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；通过 gRPC 的注册不受影响。'
   advice:
     - en: 'Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
       zh: '请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
@@ -412,8 +420,8 @@ singleHostChanged:
   title: addressChanged
   ongoing: addressChanged
   text:
-    en: 'Its raft groups still consist of {movedFrom}, but it is {movedTo} now, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
-    zh: '它的各 Raft 组仍由 {movedFrom} 组成，而它现在是 {movedTo}，因此无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+    en: 'Its raft groups still consist of {movedFrom}, but it is {movedTo} now, so it cannot elect itself. An offline, an online and a change of weight fail; registrations over gRPC still work.'
+    zh: '它的各 Raft 组仍由 {movedFrom} 组成，而它现在是 {movedTo}，因此无法选自己为 Leader。下线、上线和修改权重都会失败；通过 gRPC 的注册不受影响。'
   advice:
     - en: 'Give it back the old address, {movedFrom} (nacos.server.ip). If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
       zh: '请恢复它原来的地址 {movedFrom}（nacos.server.ip）。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
@@ -425,8 +433,8 @@ singlePortChanged:
     en: 'The port of {nodes} changed from {movedFrom} to {movedTo}, so raft has no leader'
     zh: '{nodes} 的端口已从 {movedFrom} 改为 {movedTo}，Raft 因此没有 Leader'
   text:
-    en: 'Its raft groups still have the old port, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
-    zh: '它的各 Raft 组仍记录着旧端口，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+    en: 'Its raft groups still have the old port, so it cannot elect itself. An offline, an online and a change of weight fail; registrations over gRPC still work.'
+    zh: '它的各 Raft 组仍记录着旧端口，它无法选自己为 Leader。下线、上线和修改权重都会失败；通过 gRPC 的注册不受影响。'
   advice:
     - en: 'Start it on port {movedFrom} again. To keep {movedTo}, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
       zh: '请改回 {movedFrom} 端口并重启。若要保留 {movedTo}，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
@@ -445,8 +453,8 @@ leaderless:
     zh: '所有节点都曾没有 Raft Leader'
   ongoing: {en: 'No node has a raft leader', zh: '所有节点都没有 Raft Leader'}
   text:
-    en: 'An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other''s port {port}, or they have only just started.'
-    zh: '下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。'
+    en: 'An offline, an online and a change of weight fail; registrations over gRPC still work. Either the addresses of the nodes have changed, or they do not reach each other''s port {port}, or they have only just started.'
+    zh: '下线、上线和修改权重都会失败；通过 gRPC 的注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。'
   advice:
     - en: 'Add the logs, or look for "not in conf" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.'
       zh: '请加入日志，或在 alipay-jraft.log 中查找 "not in conf"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。'
@@ -462,8 +470,8 @@ singleLeaderless:
   title: leaderless
   ongoing: leaderless
   text:
-    en: 'An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.'
-    zh: '下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。'
+    en: 'An offline, an online and a change of weight fail; registrations over gRPC still work. Its address has probably changed, unless it has only just started.'
+    zh: '下线、上线和修改权重都会失败；通过 gRPC 的注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。'
   advice:
     - en: 'Add its logs, or look for "not in conf" in alipay-jraft.log: that line has its old address.'
       zh: '请加入它的日志，或在 alipay-jraft.log 中查找 "not in conf"：该行含有它原来的地址。'

@@ -182,7 +182,7 @@ WordingAnswer:
   noFaultShown:
     en: 'None of them tells of a fault. If something does not work, read the other logs of the application and those of the server. If these lines only fill the log, raise the level of their logger.'
     zh: '其中没有任何一行表示故障。若确有问题，请查看应用的其他日志和服务端日志。若只是这些日志刷屏，请调高对应 logger 的级别。'
-  cameAndWent: {en: 'It was logged {count} times, with pauses.', zh: '其间断续记录了 {count} 次。'}
+  cameAndWent: {en: 'It was logged at least {count} times, with pauses.', zh: '其间断续记录了至少 {count} 次。'}
   harmlessLines: {en: '{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in `--format txt`.', zh: '有 {count} 行看似异常，实则无害，见 `--format txt` 中的“已知且无害”。'}
   startFailed: {en: 'start failed {time}', zh: '{time} 启动失败'}
   shutDown: {en: 'shut down {time}', zh: '{time} 节点正常停止'}
@@ -781,7 +781,7 @@ WordingNote:
   nothingWrong: {en: 'Nothing went wrong in these logs.', zh: '就现有日志而言，未发现异常。'}
   nothingWrongLately: {en: 'Nothing went wrong in the newest logs.', zh: '就最新的日志而言，未发现异常。'}
   nothingRead: {en: 'No Nacos server log was recognised in the input.', zh: '输入中没有识别到 Nacos 服务端日志。'}
-  limits: {en: 'Logs of {nodes} are missing or incomplete, so some checks were not possible: see “Logs and clocks”.', zh: '{nodes} 的日志缺失或不完整，部分检查无法进行，见“日志与时钟”。'}
+  limits: {en: 'Logs of {nodes} are missing or incomplete, so some checks were not possible: see “{section}”.', zh: '{nodes} 的日志缺失或不完整，部分检查无法进行，见“{section}”。'}
   alike: {en: '(and {count} similar)', zh: '（另有 {count} 个同类事件）'}
   alsoOf: {en: '(also {names})', zh: '（{names} 同样如此）'}
   operationAsked: {en: '{kind} of {what}, received by {asked}', zh: '{what} {kind}，由 {asked} 接收'}
@@ -796,7 +796,7 @@ WordingNote:
   within: {en: 'within {seconds} s', zh: '{seconds} 秒内'}
   after: {en: 'after {seconds} s', zh: '{seconds} 秒后'}
   someInstance: {en: 'an unknown instance', zh: '未知实例'}
-  troublesNote: {en: 'Input that could not be read: {count}, see “Logs and clocks”.', zh: '有 {count} 项输入无法读取，见“日志与时钟”。'}
+  troublesNote: {en: 'Input that could not be read: {count}, see “{section}”.', zh: '有 {count} 项输入无法读取，见“{section}”。'}
   statusWas: {en: 'status {status}', zh: '状态码 {status}'}
   seeRest: {en: 'Full list: `--format json`. To see one of them{if cluster} on every node{/}: {command}.', zh: '完整列表：`--format json`；查看其中一个{if cluster}在各节点上{/}的情况：{command}。'}
   ofKind: {en: 'Similar: {count} in total, from {from} to {to}.', zh: '此类共 {count} 个，{from} 至 {to}。'}
@@ -1914,6 +1914,9 @@ WordingMechanismCause:
   cameBack: {en: 'The offline or removal had taken effect, and was undone later.', zh: '下线或注销本已生效，后来又被撤销。'}
   requestFailed: {en: 'The offline or removal failed, or changed nothing.', zh: '下线或注销请求失败，或没有产生效果。'}
   notLoaded: {en: 'After a restart, {nodes} answered before all instances were loaded.', zh: '{nodes} 重启后，尚未加载完全部实例就开始应答。'}
+  notInSnapshot:
+    en: 'In this release the snapshot has no gRPC clients. So after every restart, {nodes} lacks them until the other nodes have verified them.'
+    zh: '该版本的快照不包含 gRPC 客户端，因此 {nodes} 每次重启后，都要等其他节点校验后才有这些实例。'
   deadConnection: {en: 'Nacos kept connections that had long been silent.', zh: 'Nacos 保留了长时间无响应的连接。'}
   copyFailed: {en: 'The copy arrived, but applying it threw an exception.', zh: '副本已送达，但应用时抛出异常。'}
   registrationFailed: {en: 'The requests to register kept failing.', zh: '注册请求持续失败。'}
@@ -1951,6 +1954,13 @@ WordingBug:
   possible: {en: 'The cause may be a bug of Nacos {releases} ({issue}).', zh: '原因可能是 Nacos {releases} 的缺陷（{issue}）。'}
   fixedIn: {en: '{issue}, fixed in {releases}', zh: '{issue}，{releases} 修复'}
   fixedOnlyIn: {en: '{issue} is fixed only from {release} on.', zh: '{issue} 从 {release} 起才修复。'}
+  losesOldClients:
+    en: 'From {since:legacyAPIsGone} on, 1.x clients and scripts for the v1 and v2 APIs need an adapter.'
+    zh: '{since:legacyAPIsGone} 起，1.x 客户端和使用 v1、v2 API 的脚本需要安装适配器。'
+  needsLogins:
+    en: 'From {since:loginRequired} on, clients without a login are refused by default.'
+    zh: '{since:loginRequired} 起，默认拒绝未登录的客户端。'
+  needsNewRuntime: {en: '3.x also needs Java 17 and a new database schema.', zh: '3.x 还需要 Java 17 和新的数据库表结构。'}
   listed: {en: '{what} ({issue})', zh: '{what}（{issue}）'}
   consequence: {en: '{what}.', zh: '{what}。'}
   upgrade:
@@ -1977,10 +1987,14 @@ WordingExcerpt:
   lines: {en: '{count} lines', zh: '{count} 行'}
   regular: {en: '{count} times, every {interval}', zh: '{count} 次，每 {interval} 一次'}
   irregular: {en: '{count} times, up to {longest} apart', zh: '{count} 次，最长间隔 {longest}'}
+  timedOut: {en: 'No answer came in time, so the other end was slow, paused or cut off; it did not refuse.', zh: '对方没有及时应答，说明它变慢、停顿或网络不通，而不是拒绝了请求。'}
   ifItGoesOn: {en: 'If it goes on: {meaning}', zh: '若持续出现：{meaning}'}
   oldBeat:
     en: 'The last heartbeat was at least {age} old, so this node had not checked it for that long. naming-server.log shows whether its members had changed.'
     zh: '最后一次心跳至少在 {age} 之前，说明本节点这段时间一直没有检查它。成员是否变化见 naming-server.log。'
+  shortTimeout:
+    en: 'Its timeout of {timeout} is too short for a heartbeat every 5 s. Raise preserved.heart.beat.timeout in its metadata; the default is 15000.'
+    zh: '其超时时间为 {timeout}，对每 5 秒一次的心跳来说太短。请调大其元数据中的 preserved.heart.beat.timeout（默认 15000）。'
   emptyList: {en: 'Callers that use this list have no instance to call.', zh: '使用该列表的调用方没有可调用的实例。'}
   otherScope:
     en: 'Providers and callers find each other only if they use the same namespace and group, and a cluster that the caller accepts.'

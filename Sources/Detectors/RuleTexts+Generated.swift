@@ -269,11 +269,15 @@ limits: [:],
 references: [])
     case .ghostInstance: RuleTexts(
 summary: Bilingual("An instance stays in the list although it sends no heartbeats", "实例已没有心跳，却仍在列表中"),
-variants: ["", "loop", "deadClient", "refused"],
+variants: ["", "loop", "beating", "deadClient", "refused"],
 words: ["": RuleWords(
 title: Bilingual("{subject} has sent no heartbeat for {silentMs}, but no node removes it", "{subject} 已有 {silentMs} 没有心跳，却没有节点移除它"),
 text: Bilingual("{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still get it in their lists.", "{subject} 的最后一次心跳发往 {from}，此后访问日志中再没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。它仍会出现在消费者的列表中。"),
 advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart {if cluster}its responsible node{/}{if standalone}Nacos{/}.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启{if cluster}其责任节点{/}{if standalone} Nacos{/}。")]),
+"beating": RuleWords(
+title: Bilingual("{affected} removes {subject} at every check, although its client runs", "{subject} 的客户端在运行，{affected} 却在每次检查时都将其移除"),
+text: Bilingual("{affected} removed {subject} {count} times in a row, and it registered again in between. After a service was deleted, 1.x can keep checking its old copy, which gets no heartbeats.", "{affected} 连续 {count} 次移除 {subject}，其间它又重新注册。服务被删除后，1.x 可能继续检查其旧副本，而旧副本收不到心跳。"),
+advice: [Bilingual("Restart {affected}. Delete a service only after its providers have stopped.", "请重启 {affected}。删除服务之前，请先停止其提供者。")]),
 "deadClient": RuleWords(
 title: Bilingual("{affected} cannot remove {subject}: its own HTTP client has stopped", "{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止"),
 text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing{if cluster} and syncs nothing to other nodes{/}, and consumers still get {subject} in their lists.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，{if cluster}也无法向其他节点同步，{/}{subject} 仍会出现在消费者的列表中。"),
@@ -377,15 +381,15 @@ text: Bilingual("{affected} removed {subject} because no heartbeat arrived for {
 advice: [Bilingual("Nothing to do for the instance. See the related findings for why the request was refused.", "该实例无需处理；请求被拒绝的原因见相关发现。")]),
 "host": RuleWords(
 title: Bilingual("{count} instances on {detail} were removed because no heartbeat came", "{detail} 上的 {count} 个实例因没有心跳被移除"),
-text: Bilingual("{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. The common cause is the host.", "{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：问题都出在这台主机上。"),
-advice: [Bilingual("Check whether {detail} is running and can reach {affected}.", "请检查 {detail} 是否在运行，以及能否访问 {affected}。")]),
+text: Bilingual("{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. So they were stopped together, or their host was off or cut off.", "{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：它们被同时停止，或所在主机关机、断网。"),
+advice: [Bilingual("Unless that was planned, check whether the applications on {detail} run and can reach {affected}.", "若非计划内操作，请检查 {detail} 上的应用是否在运行，以及能否访问 {affected}。")]),
 "overdue": RuleWords(
 title: Bilingual("{subject} was removed far too late: its last heartbeat was at least {lastBeatBeforeMs} old", "{subject} 被移除得太晚：其最后一次心跳至少在 {lastBeatBeforeMs} 之前"),
 text: Bilingual("It stayed in the list of {affected} long after its timeout{if cluster}, or another node got its heartbeats until {affected} became responsible{/}.", "该实例超时后仍长期留在 {affected} 的列表中{if cluster}；或者在 {affected} 接管之前，其心跳一直由其他节点接收{/}。"),
 advice: [Bilingual("Run nacoscope on naming-server.log{if cluster} of all nodes{/}: it shows whether earlier removals failed{if cluster}, or the nodes disagreed about their members{/}.", "请用 nacoscope 分析{if cluster}所有节点的{/} naming-server.log：从中可以看出此前的移除是否失败{if cluster}，或各节点的成员列表是否不一致{/}。")]),
 "slept": RuleWords(
 title: Bilingual("{affected} slept or stood still for {silentMs}, and then removed {count} {count|instance|instances}: {detail}", "{affected} 休眠或停顿了 {silentMs}，恢复后移除了 {count} 个实例：{detail}"),
-text: Bilingual("It logged nothing in that time and was not restarted. Afterwards the last heartbeats looked too old. A client that still runs registers again with its next heartbeat.", "其间它没有写任何日志，也没有重启。恢复后，最后一次心跳已被视为超时。仍在运行的客户端会随下一次心跳重新注册。"),
+text: Bilingual("It logged nothing in that time and was not restarted. Afterwards its clients looked silent. Those that still run register again by themselves.", "其间它没有写任何日志，也没有重启。恢复后，客户端都被视为已无响应。仍在运行的客户端会自行重新注册。"),
 advice: [Bilingual("Keep the machine of {affected} awake; if it did not sleep, check the GC log and the load of its host.", "请避免 {affected} 所在的机器休眠；若并未休眠，请检查 GC 日志和主机负载。")]),
 "stays": RuleWords(
 title: Bilingual("{subject} {ended|was|is} removed again and again, always with the same old heartbeat", "{subject} 被反复移除，且最后一次心跳始终未变"),
@@ -776,7 +780,7 @@ limits: [:],
 references: [])
     case .pushFailed: RuleTexts(
 summary: Bilingual("A node cannot push changes to a subscriber", "节点无法把变更推送给订阅者"),
-variants: ["", "alive", "udp", "loopback"],
+variants: ["", "arrived", "alive", "udp", "loopback"],
 words: ["": RuleWords(
 title: Bilingual("{affected} {ended|could not|cannot} push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
 text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.", "{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有该订阅者此后查询列表的记录，其列表可能已过期。"),
@@ -785,6 +789,10 @@ advice: [Bilingual("Check whether {affected} can reach {detail}, and whether tha
 title: Bilingual("{detail} {ended|was running, but confirmed|is running, but confirms} no pushes from {affected}", "{detail} 仍在运行，却不确认 {affected} 的推送"),
 text: Bilingual("{count} pushes to {detail} failed in a row, so its lists may be old. It still sends requests, or {affected} would have dropped its connection.", "向 {detail} 的推送连续失败 {count} 次，其列表可能已过期。它仍在发送请求，否则 {affected} 已经断开其连接。"),
 advice: [Bilingual("Take a thread dump of that application, and look for a blocked gRPC thread. Then restart it.", "请对该应用做线程转储，查找被阻塞的 gRPC 线程，然后重启该应用。")]),
+"arrived": RuleWords(
+title: Bilingual("{affected} {ended|could not|cannot} push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
+text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). A later attempt got through, so it only learned of the change late.", "{affected} 向 {detail} 的推送连续失败 {count} 次（{services} 个服务）。之后的一次推送已送达，因此它只是较晚得知变更。"),
+advice: [Bilingual("Check whether the application on {detail} was paused or short of CPU at that time.", "请检查 {detail} 上的应用当时是否停顿或 CPU 不足。")]),
 "loopback": RuleWords(
 title: Bilingual("{affected} {ended|could not|cannot} push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
 text: Bilingual("{detail} did not answer {count} pushes from {affected}, and the node gave up. The consumers there see a change only when they ask for the list, every 10 s.", "{detail} 没有响应 {affected} 的 {count} 次推送，推送已放弃：该处的消费者只能靠每 10 秒一次的主动拉取得知变更。"),
@@ -883,26 +891,26 @@ summary: Bilingual("A raft group had no leader", "Raft 组没有 Leader"),
 variants: ["", "alone", "joining", "old", "refused"],
 words: ["": RuleWords(
 title: Bilingual("The raft group {detail} had no leader", "Raft 组 {detail} 没有 Leader"),
-text: Bilingual("For {leaderlessMs} nothing could be written to {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{detail} 有 {leaderlessMs} 无法写入。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
+text: Bilingual("For {leaderlessMs} nothing could be written to {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations need no leader, except before 2.4.2 on a node that has had none since its start: it answers HTTP clients with 503.", "{detail} 有 {leaderlessMs} 无法写入。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不需要 Leader；但在 2.4.2 之前，启动后从未有过 Leader 的节点会以 503 拒绝 HTTP 客户端。"),
 advice: [Bilingual("Start a majority of the nodes. A node that is listed as UP may not have started its raft groups yet.", "请恢复多数节点。列表中显示为 UP 的节点，其 Raft 组可能尚未启动。"),
 Bilingual("On 3.2.4 and later raft also needs the same {setting:auth.server.identity.key} and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 {setting:auth.server.identity.key} 和 .value 一致。"),
 Bilingual("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。")]),
 "alone": RuleWords(
 title: Bilingual("{affected} knew no leader of the raft group {detail}", "{affected} 找不到 Raft 组 {detail} 的 Leader"),
-text: Bilingual("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
+text: Bilingual("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations need no leader, except before 2.4.2 on a node that has had none since its start: it answers HTTP clients with 503. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不需要 Leader；但在 2.4.2 之前，启动后从未有过 Leader 的节点会以 503 拒绝 HTTP 客户端。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
 advice: [Bilingual("From 2.0 on, no offline can work without a leader. Check port 7848 (the main port minus 1000) between {affected} and the other members, and whether most of them ran. Add their logs: they show whether this node was cut off or the group had no leader.", "2.0 起，没有 Leader 时下线无法生效。检查 {affected} 与其他成员之间的 7848 端口（主端口减 1000），以及多数成员是否在运行。加入其他成员的日志，才能区分单个节点被隔离与整个组没有 Leader。")]),
 "joining": RuleWords(
 title: Bilingual("{affected} could not join its raft groups: they had no leader", "{affected} 无法加入 Raft 组：没有 Leader"),
-text: Bilingual("{affected} tried for {leaderlessMs}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{affected} 尝试了 {leaderlessMs}。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
+text: Bilingual("{affected} tried for {leaderlessMs}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations need no leader, except before 2.4.2 on a node that has had none since its start: it answers HTTP clients with 503.", "{affected} 尝试了 {leaderlessMs}。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不需要 Leader；但在 2.4.2 之前，启动后从未有过 Leader 的节点会以 503 拒绝 HTTP 客户端。"),
 advice: [Bilingual("From 2.0 on, no offline can work without a leader. Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.", "2.0 起，没有 Leader 时下线无法生效。启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。"),
 Bilingual("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。")]),
 "old": RuleWords(
 title: Bilingual("{affected} found no raft leader", "{affected} 找不到 Raft Leader"),
-text: Bilingual("There was no leader for {leaderlessMs}. During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.", "持续 {leaderlessMs}。在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。"),
+text: Bilingual("There was no leader for {leaderlessMs}. During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online, on nodes that have had a leader since their start.", "持续 {leaderlessMs}。在此期间无法修改持久化实例、服务和开关；在启动后有过 Leader 的节点上，临时实例及其上下线不受影响。"),
 advice: [Bilingual("Check that a majority of the members are running and can reach each other on the main port (8848).", "确认多数成员正在运行，并且彼此能访问主端口（8848）。")]),
 "refused": RuleWords(
 title: Bilingual("{affected} found no raft leader: {detail} refused to vote for it ({status})", "{affected} 找不到 Raft Leader：{detail} 拒绝为其投票（{status}）"),
-text: Bilingual("There was no leader for {leaderlessMs}: the other members answer with an error. This happens if their member list does not have the name that {affected} uses, or if they already use the raft of 1.4 (JRaft). During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.", "持续 {leaderlessMs}：其他成员有应答，但返回错误。原因通常是它们的成员列表中没有 {affected} 自称的地址，或它们已切换到 1.4 的新 Raft（JRaft）。在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。"),
+text: Bilingual("There was no leader for {leaderlessMs}: the other members answer with an error. This happens if their member list does not have the name that {affected} uses, or if they already use the raft of 1.4 (JRaft). During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online, on nodes that have had a leader since their start.", "持续 {leaderlessMs}：其他成员有应答，但返回错误。原因通常是它们的成员列表中没有 {affected} 自称的地址，或它们已切换到 1.4 的新 Raft（JRaft）。在此期间无法修改持久化实例、服务和开关；在启动后有过 Leader 的节点上，临时实例及其上下线不受影响。"),
 advice: [Bilingual("Compare cluster.conf on all nodes: use the same lines everywhere, names or addresses but not both. Run one version on all, then restart {affected}.", "对比所有节点的 cluster.conf：各处内容相同，统一用主机名或 IP。所有节点使用同一版本，然后重启 {affected}。")]),],
 falsePositives: [
 Bilingual("If the other nodes were stopped on purpose, the remaining node reports the same.", "其他节点被有意停止后，剩余节点也会报告同样情况。"),],
@@ -921,12 +929,12 @@ limits: ["apart": Bilingual("refusals further apart than this are reported separ
 references: ["https://github.com/alibaba/nacos/issues/12718", "https://github.com/alibaba/nacos/issues/1503"])
     case .requestsRefused: RuleTexts(
 summary: Bilingual("A node refuses the heartbeats or registrations of a client", "节点拒绝客户端的心跳或注册"),
-variants: ["", "unnamed", "failed", "404", "410", "missing"],
+variants: ["", "unnamed", "failed", "unavailable", "404", "410", "missing"],
 words: ["": RuleWords(
 title: Bilingual("{node} refuses the requests of {subject} ({status})", "{node} 拒绝 {subject} 的请求（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations of {subject} with {status}. They come from {detail}. If its heartbeats are refused, an instance is removed after 30 s. If its registration is refused, it is never listed.", "{node} 对 {subject} 的 {count} 次心跳或注册返回 {status}，请求来自 {detail}。心跳被拒绝的实例会在 30 秒后被移除，无法注册的实例不会出现在列表中。"),
 advice: [Bilingual("Check which user the client on {detail} logs in as, and whether that user may write to its namespace. If authentication was just switched on, the client may not log in at all.", "请检查 {detail} 上的客户端以哪个用户登录，以及该用户是否有其命名空间的写权限。若刚开启鉴权，客户端可能根本没有登录。"),
-Bilingual("On 3.3.0 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),
+Bilingual("On 3.3 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),
 "404": RuleWords(
 title: Bilingual("{node} no longer has the API by which {key} registers ({status})", "{node} 已没有 {key} 注册所用的接口（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. Nacos 3.2 and later have no v1 and v2 APIs. Clients of 1.x need them.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。Nacos 3.2 起没有 v1 和 v2 接口，而 1.x 客户端依赖这些接口。"),
@@ -943,11 +951,15 @@ advice: [Bilingual("Read nacos.log and naming-server.log of {node} at that time:
 title: Bilingual("{node} does not serve the path by which {key} registers ({status})", "{node} 不提供 {key} 注册所用的路径（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. The context path is wrong, or the node does not have this API.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。上下文路径有误，或节点没有该接口。"),
 advice: [Bilingual("Compare the context path of the client on {detail} with that of {node}. If {node} runs 3.2 or later, upgrade the client to 2.x or later, or install the plugin nacos-api-legacy-adapter{if cluster} on all nodes{/}.", "请比较 {detail} 上的客户端与 {node} 的上下文路径。若 {node} 为 3.2 或更高版本，请将客户端升级到 2.x 或更高版本，或{if cluster}在所有节点上{/}安装插件 nacos-api-legacy-adapter。")]),
+"unavailable": RuleWords(
+title: Bilingual("{node} refuses the heartbeats from {detail} ({status})", "{node} 拒绝了来自 {detail} 的心跳（{status}）"),
+text: Bilingual("{node} answered {count} heartbeats from {detail} with {status}, and no later one worked. Its HTTP clients can neither register nor ask for lists there. Before 2.4.2, a node is DOWN until it has had a raft leader.", "{node} 对来自 {detail} 的 {count} 次心跳返回了 {status}，之后也没有成功过。HTTP 客户端无法在该节点注册或查询列表。2.4.2 之前，节点在有 Raft Leader 之前状态一直是 DOWN。"),
+advice: [Bilingual("{if cluster}Send the HTTP clients to the other nodes until {node} serves again. {/}protocol-raft.log of {node} shows whether it lacks a leader.", "{if cluster}在 {node} 恢复服务之前，请让 HTTP 客户端连接其他节点。{/}{node} 是否缺少 Leader 见其 protocol-raft.log。")]),
 "unnamed": RuleWords(
 title: Bilingual("{node} refuses the registrations and heartbeats of {detail} ({status})", "{node} 拒绝 {detail} 的注册与心跳（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations from {detail} with {status}. The log does not name the instances. They are removed after 30 s, or never listed.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}。涉及哪些实例写在未记录的请求体中；它们会在 30 秒后被移除，或不会出现在列表中。"),
 advice: [Bilingual("Check which user the client on {detail} logs in as, and whether that user may write to its namespace. If authentication was just switched on, the client may not log in at all.", "请检查 {detail} 上的客户端以哪个用户登录，以及该用户是否有其命名空间的写权限。若刚开启鉴权，客户端可能根本没有登录。"),
-Bilingual("On 3.3.0 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),],
+Bilingual("On 3.3 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),],
 falsePositives: [
 Bilingual("Somebody may be trying the API by hand, without a login.", "可能有人在未登录的情况下手动调用接口。"),],
 limits: ["apart": Bilingual("refusals further apart than this are reported separately, ms", "间隔超过此值视为两次事件，毫秒"),
@@ -1013,11 +1025,15 @@ limits: ["empty": Bilingual("how long a service must be without an instance, ms"
 references: [])
     case .serviceFlapping: RuleTexts(
 summary: Bilingual("An instance keeps leaving and coming back", "实例反复上线又消失"),
-variants: ["", "client", "several"],
+variants: ["", "client", "beating", "several"],
 words: ["": RuleWords(
 title: Bilingual("{subject} left and came back again and again", "{subject} 反复上线又消失"),
 text: Bilingual("{subject} left the list {count} times within {lastedMs} and came back each time. Each time consumers lose the instance and get it back.", "{subject} 在 {lastedMs} 内从列表中消失 {count} 次，每次又重新出现。消费者也随之反复失去和恢复它。"),
 advice: [Bilingual("Check the application log on {detail}. The process may crash and restart, its heartbeats may be late (long pauses, a slow network), or two processes may register the same address.", "请检查 {detail} 上应用的日志：进程是否崩溃后反复重启，心跳是否过迟（长时间停顿、网络缓慢），或是否有两个进程注册了同一地址。")]),
+"beating": RuleWords(
+title: Bilingual("{affected} keeps removing {subject} although its heartbeats arrive", "{affected} 反复移除 {subject}，但其心跳一直正常到达"),
+text: Bilingual("It removed {detail} {count} times within {lastedMs}, and a heartbeat brought it back each time. So the application ran, and the removals came from the server.", "{lastedMs} 内它移除了 {detail} {count} 次，每次都因心跳而恢复。可见应用一直在运行，移除来自服务端。"),
+advice: [Bilingual("If the service was deleted before, restart {affected}: 1.x can keep checking the instances of a deleted service. Otherwise see in the access log who sends the DELETE requests.", "若该服务此前被删除过，请重启 {affected}：1.x 可能继续检查已删除服务的实例。否则请在访问日志中查看 DELETE 请求来自何处。")]),
 "client": RuleWords(
 title: Bilingual("The instance of {subject} on {detail} left and came back again and again", "{detail} 上的 {subject} 实例反复上线又消失"),
 text: Bilingual("The client at {detail} left {subject} {count} times within {lastedMs} and came back each time. Each time consumers lose its instance and get it back.", "{detail} 上的客户端在 {lastedMs} 内 {count} 次离开 {subject}，每次又重新注册。消费者也随之反复失去和恢复它。"),

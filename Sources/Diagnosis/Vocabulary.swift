@@ -20,6 +20,7 @@
 @_exported import struct Analysis.Record
 @_exported import struct Analysis.ResolvedEvent
 @_exported import struct Analysis.ServerVersion
+@_exported import enum Analysis.VersionFact
 @_exported import class Analysis.SymbolTable
 @_exported import enum Analysis.TimeZoneBasis
 @_exported import enum Detectors.Because

@@ -9,6 +9,8 @@ package struct Consequence: Sendable {
   package enum Effect: String, Comparable, CaseIterable, Sendable {
     /// The node removed an instance, or marked it unhealthy, for lack of heartbeats.
     case expiry
+    /// A connection ended although nobody asked for that.
+    case loss
     case removal, addition, failure, heartbeat
     /// Any other change of a list, a member or a setting.
     case change
@@ -59,10 +61,21 @@ package struct Consequence: Sendable {
       case (.register, _) where line["heartBeat"] == "true": EventKind.beat.rawValue
       case (.distroReceive, _) where line["operation"] == "DELETE": EventKind.clientDelete.rawValue
       case (.distroEnd, _) where line["result"] == "false": EventKind.distroSyncFailed.rawValue
+      case (.raftPreVote, _), (.raftNoLeader, _):
+        line["raftGroup"].flatMap(Self.name(ofLeaderless:))
       default: nil
       }
     guard let found = name.flatMap(Self.named) ?? Self(of: line.pattern) else { return nil }
     self = found
+  }
+
+  /// The end of a connection that still had instances.
+  package static let ofVanishedClient = named("client-vanished")
+
+  /// Nil for the groups of naming, which the entry of the event describes.
+  private static func name(ofLeaderless group: String) -> String? {
+    if group == "nacos_config" { return "config-group-leaderless" }
+    return VersionFact.allCases.contains { $0.raftGroup == group } ? "new-group-leaderless" : nil
   }
 }
 

@@ -356,6 +356,10 @@ not: Bilingual("that other hosts can reach it", "不能证明其他主机能访�
       return EventMeaning(
 Bilingual("this application has a connection to a server that it needs", "本应用已连上它依赖的服务端"),
 not: Bilingual("that its requests there work", "不能证明其请求都能成功"))
+    case .clientClosed:
+      return EventMeaning(
+Bilingual("this program closed one of its Nacos clients itself", "本程序主动关闭了一个 Nacos 客户端"),
+not: Bilingual("that the program stops: it may have other clients", "不能证明程序正在停止：它可能还有其他客户端"))
     case .callFailed:
       return EventMeaning(
 Bilingual("a call from this application got no answer from a provider", "本应用的一次调用没有得到提供者的响应"),
@@ -547,7 +551,7 @@ repeats: Bilingual("Log levels are set again and again, so gaps in the logs of t
 decides: Bilingual("The last such request in the access log names the log and its level, unless they were in the body.", "访问日志中最后一条此类请求给出日志名和级别，除非参数在请求体中。"))
     case "switch-changed":
       return Consequence(name, .change,
-once: Bilingual("A switch affects all services: it can turn off health checks, pushes or the sync.", "开关影响所有服务：它可以关闭健康检查、推送或同步。"),
+once: Bilingual("A switch affects all services: it can turn off health checks or pushes, or make every node responsible for them.", "开关影响所有服务：它可以关闭健康检查或推送，或让每个节点都成为责任节点。"),
 repeats: Bilingual("Switches are set again and again. The last value counts, for all services.", "开关被反复设置，以最后的值为准，且影响所有服务。"),
 decides: Bilingual("GET /nacos/v1/ns/operator/switches (3.x: /nacos/v3/admin/ns/ops/switches) shows the current values.", "GET /nacos/v1/ns/operator/switches（3.x：/nacos/v3/admin/ns/ops/switches）显示当前值。"))
     case "client-connect":
@@ -602,7 +606,7 @@ repeats: Bilingual("The dead instance stays listed until a removal works.", "失
 decides: Bilingual("1.x sends the DELETE to itself: search the access log for DELETE from 127.0.0.1, and read its status.", "1.x 向自己发送 DELETE：在访问日志中搜索来自 127.0.0.1 的 DELETE，查看其状态码。"))
     case "unhealthy":
       return Consequence(name, .expiry,
-once: Bilingual("Consumers do not call it until the next heartbeat arrives. By default it is removed after 30 s without one.", "下一次心跳到达前，消费者不会调用它。默认 30 秒没有心跳即被移除。"),
+once: Bilingual("Consumers avoid it, unless no instance is healthy: then 1.x serves all, and 2.x may. By default, 30 s without heartbeats remove it.", "消费者不会调用它，除非已没有健康实例：此时 1.x 会返回全部实例，2.x 也可能如此。默认 30 秒没有心跳即被移除。"),
 repeats: Bilingual("Heartbeats keep coming late or not at all. An instance that becomes unhealthy repeatedly recovered in between, so its calls come and go.", "心跳持续迟到或缺失。同一实例反复变为不健康，说明其间恢复过，调用时有时无。"),
 decides: Bilingual("Search the access log of every node for \"beat\" and that IP: it shows whether the heartbeats stopped or were refused.", "在每个节点的访问日志中搜索“beat”和该 IP，可看出心跳是停止了还是被拒绝了。"))
     case "healthy":
@@ -707,7 +711,7 @@ repeats: Bilingual("Registrations and heartbeats that belong to that node fail h
 decides: Bilingual("Check that the named address is a running member, and that this node reaches its HTTP port.", "确认所列地址是运行中的成员，且本节点能访问其 HTTP 端口。"))
     case "snapshot-loaded":
       return Consequence(name, .transfer,
-once: Bilingual("A starting node has incomplete lists until one such load succeeds.", "启动中的节点在某次加载成功之前，列表是不完整的。"),
+once: Bilingual("A starting node has incomplete lists before such a load. From 2.5.5 and 3.3 on, gRPC instances follow only seconds later.", "启动中的节点在加载之前，列表是不完整的。2.5.5 和 3.3 起，gRPC 实例还要再晚几秒才到。"),
 repeats: Bilingual("The load is repeated, so it keeps failing or the node keeps restarting. Its lists may be incomplete.", "加载反复进行，说明它持续失败或节点反复重启，其列表可能不完整。"),
 decides: Bilingual("Search protocol-distro.log for \"load snapshot data success\" after the last start.", "在 protocol-distro.log 中搜索最近一次启动后的“load snapshot data success”。"))
     case "push":
@@ -724,7 +728,7 @@ decides: Bilingual("Search the subscriber's naming.log for \"current ips\" and t
       return Consequence(name, .transfer,
 once: Bilingual("A UDP push can be lost. The subscriber also asks for the list every 10 s.", "UDP 推送可能丢失；订阅者还会每 10 秒主动查询列表。"),
 repeats: Bilingual("Lists are pushed again and again, so instances keep coming, going or changing their health.", "列表被反复推送，说明实例在不断进出或健康状态在变化。"),
-decides: Bilingual("Search naming-push.log for \"received ack\" and the IP of the subscriber.", "在 naming-push.log 中搜索“received ack”和订阅者的 IP。"))
+decides: Bilingual("Search naming-push.log for the IP of the subscriber: \"received ack\" before 2.2, and \"PUSH-SUCC\" from 2.0 on.", "在 naming-push.log 中搜索订阅者的 IP：2.2 之前看“received ack”，2.0 起看“PUSH-SUCC”。"))
     case "push-failed":
       return Consequence(name, .failure,
 once: Bilingual("The subscriber keeps its old list until a retry or its own next query works. It may just have stopped.", "在重试或其下一次查询成功前，订阅者仍使用旧列表。它也可能只是已经停止。"),
@@ -763,7 +767,7 @@ decides: Bilingual("alipay-jraft.log has the elections; for the old raft of 1.x,
     case "raft-no-leader":
       return Consequence(name, .failure,
 once: Bilingual("An election normally takes seconds. Until it ends, persistent instances cannot be changed through this node.", "选举通常只需几秒。结束之前无法通过本节点修改持久实例。"),
-repeats: Bilingual("Persistent instances, services and switches cannot be changed through this node. Ephemeral instances do not need raft.", "无法通过本节点修改持久实例、服务和开关。临时实例不依赖 Raft。"),
+repeats: Bilingual("Persistent instances, services and switches cannot be changed here. Before 2.4.2, a node that never had a leader also refuses HTTP clients.", "无法通过本节点修改持久实例、服务和开关。2.4.2 之前，启动后从未有过 Leader 的节点还会拒绝 HTTP 客户端。"),
 decides: Bilingual("Check that more than half of the members run and reach each other, and that all have the same conf/cluster.conf.", "确认过半成员在运行且互相可达，并且各节点的 conf/cluster.conf 相同。"))
     case "vote-refused":
       return Consequence(name, .failure,
@@ -930,6 +934,36 @@ decides: Bilingual("Search naming-server.log for the client id or the service to
 once: Bilingual("The request changed nothing. A client that still runs reconnects and registers again.", "该请求未改变任何内容。仍在运行的客户端会重连并重新注册。"),
 repeats: Bilingual("Requests keep being ignored, so the instances of these clients may be missing.", "请求持续被忽略，这些客户端的实例可能缺失。"),
 decides: Bilingual("Search naming-server.log for its IP to see whether it came back. The log of the application shows why it left.", "在 naming-server.log 中搜索其 IP，看它是否回来；应用日志会说明离开的原因。"))
+    case "client-vanished":
+      return Consequence(name, .loss,
+once: Bilingual("It had not deregistered, so its process was killed or its connection was cut. Consumers lose the instance until it registers again.", "它没有先注销，说明进程被强制终止或连接被切断。重新注册之前，消费者将失去该实例。"),
+repeats: Bilingual("Connections are lost again and again. Equal gaps point to a timeout of a proxy, load balancer or firewall.", "连接反复中断。间隔相同通常说明代理、负载均衡或防火墙设置了超时。"),
+decides: Bilingual("The log of that application shows whether it was restarted or only connected again.", "该应用的日志可以看出它是重启了，还是只是重新连接。"))
+    case "application-stopping":
+      return Consequence(name, .change,
+once: Bilingual("Its instances leave the lists. Later requests of this client fail, whatever the server and the network do.", "其实例将离开列表。此后该客户端的请求都会失败，与服务端和网络无关。"),
+repeats: Bilingual("The application is stopped again and again, or it keeps creating and closing clients.", "应用被反复停止，或在不断创建、关闭客户端。"),
+decides: Bilingual("If it should have kept running, find the code that calls shutDown().", "若它本应继续运行，请查找调用 shutDown() 的代码。"))
+    case "connection-ended":
+      return Consequence(name, .loss,
+once: Bilingual("A gRPC connection was lost or closed. A client that still runs connects again, and its instances are missing until then.", "一个 gRPC 连接已中断或关闭。仍在运行的客户端会重新连接，在此之前其实例不在列表中。"),
+repeats: Bilingual("Connections are lost again and again. Equal gaps point to a timeout of a proxy, load balancer or firewall.", "连接反复中断。间隔相同通常说明代理、负载均衡或防火墙设置了超时。"),
+decides: Bilingual("Compare the gaps with the timeouts of whatever forwards port 9848. nacos.log of the server shows whether it restarted.", "请将间隔与转发 9848 端口的设备的超时设置对比。服务端是否重启过见其 nacos.log。"))
+    case "endpoint-registered":
+      return Consequence(name, .addition,
+once: Bilingual("The endpoint is an instance of a service, and stays listed while its heartbeats arrive.", "该端点是某个服务的实例，只要心跳持续到达就保留在列表中。"),
+repeats: Bilingual("Instances are published again and again, and each time causes a push. For one client, it registers repeatedly or its copy is sent again.", "实例被反复发布，每次都会触发推送。若是同一客户端，则是它反复注册，或其副本被反复发送。"),
+decides: Bilingual("Search naming-server.log for the client id: \"Client change\" lines name the services that it registered.", "在 naming-server.log 中搜索客户端 ID：“Client change”行列出它注册的服务。"))
+    case "endpoint-renewed":
+      return Consequence(name, .heartbeat,
+once: Bilingual("Without such requests, the endpoints of the agent become unhealthy after 15 s, and are removed after 30 s.", "没有此类请求时，该 Agent 的端点在 15 秒后变为不健康，30 秒后被移除。"),
+repeats: Bilingual("The agent runs, and reaches this node.", "该 Agent 在运行，且能访问本节点。"),
+decides: Bilingual("Search naming-server.log for the client id: \"Client change\" lines name the services that it registered.", "在 naming-server.log 中搜索客户端 ID：“Client change”行列出它注册的服务。"))
+    case "endpoint-removed":
+      return Consequence(name, .removal,
+once: Bilingual("Subscribers get the list without it about 0.5 s later. Their load balancers may keep the address for another 35 s.", "订阅者约 0.5 秒后收到不含它的列表；其负载均衡器可能再保留该地址 35 秒。"),
+repeats: Bilingual("Removals keep coming. For one client and service, the instance came back each time, or somebody repeats a removal that changes nothing.", "移除持续发生。若是同一客户端和服务，则实例每次都回来了，或有人在重复无效的删除。"),
+decides: Bilingual("Search naming-server.log for the client id: \"Client change\" lines name the services that it registered.", "在 naming-server.log 中搜索客户端 ID：“Client change”行列出它注册的服务。"))
     case "metadata-kept":
       return Consequence(name, .change,
 once: Bilingual("An instance that was taken offline still gets no calls.", "已被下线的实例仍然收不到调用。"),
@@ -965,6 +999,16 @@ decides: Bilingual("On 2.0 and 2.1, GET /nacos/v1/ns/upgrade/ops/metrics shows t
 once: Bilingual("An election is normal at a start, or after the leader has stopped.", "启动时或 Leader 停止后进行选举属正常。"),
 repeats: Bilingual("The old raft of 1.x keeps voting, so it has no stable leader. That is normal until most members are up.", "1.x 的旧 Raft 持续投票，没有稳定的 Leader。过半成员启动之前属正常。"),
 decides: Bilingual("Check that more than half of the members run and reach each other, and that all have the same conf/cluster.conf.", "确认过半成员在运行且互相可达，并且各节点的 conf/cluster.conf 相同。"))
+    case "config-group-leaderless":
+      return Consequence(name, .change,
+once: Bilingual("That is normal at a start, until a majority of the members runs.", "启动时在多数成员运行之前，这是正常现象。"),
+repeats: Bilingual("This group holds the embedded database, so configurations cannot be published without its leader. Offlines and instances have other groups.", "该组保存内嵌数据库，没有 Leader 就无法发布配置。上下线状态和实例属于其他组。"),
+decides: Bilingual("Each node's alipay-jraft.log shows whether a leader was elected once all members were up.", "各节点的 alipay-jraft.log 可以看出全部成员启动后是否选出了 leader。"))
+    case "new-group-leaderless":
+      return Consequence(name, .change,
+once: Bilingual("That is normal at a start, and in an upgrade until most members have this group.", "启动时，以及升级过程中多数成员还没有该组时，这是正常现象。"),
+repeats: Bilingual("This group holds locks or the states of plugins, and no instances. In an upgrade it has no leader until most members are done.", "该组保存锁或插件状态，不涉及实例。升级期间，多数成员完成升级之前它没有 Leader。"),
+decides: Bilingual("Each node's alipay-jraft.log shows whether a leader was elected once all members were up.", "各节点的 alipay-jraft.log 可以看出全部成员启动后是否选出了 leader。"))
     case "raft-data":
       return Consequence(name, .transfer,
 once: Bilingual("That concerns stored data, such as persistent instances and the settings of services. Ephemeral instances are not kept there.", "这涉及持久化的数据，如持久实例和服务设置；临时实例不保存在这里。"),
@@ -973,7 +1017,7 @@ decides: Bilingual("Search the access log for write requests to /ns/ at that tim
     case "raft-failed":
       return Consequence(name, .failure,
 once: Bilingual("A change of persistent instances, services or switches may be missing on a node.", "某个节点可能缺少持久实例、服务或开关的一次变更。"),
-repeats: Bilingual("Persistent instances, services or switches may stay out of date. Registrations of ephemeral instances do not need raft.", "持久实例、服务或开关可能一直得不到更新。临时实例的注册不依赖 Raft。"),
+repeats: Bilingual("Persistent instances, services or switches may stay out of date. Ephemeral instances are not stored in raft.", "持久实例、服务或开关可能一直得不到更新。临时实例不保存在 Raft 中。"),
 decides: Bilingual("Read the stack trace in naming-raft.log. If it names a peer, check that node; otherwise check the disk of this one.", "查看 naming-raft.log 中的堆栈：若提到其他节点则检查该节点，否则检查本节点的磁盘。"))
     case "internal-error":
       return Consequence(name, .failure,
@@ -1135,6 +1179,20 @@ decides: Bilingual("For changes of instances, search naming-server.log for the s
 "naming-server.fuzzy-watch": "watch-notified",
 "naming-push.fuzzy-told": "watch-notified",
 "naming-server.client-already-gone": "client-already-gone",
+"client-naming.closes": "application-stopping",
+"remote-client.connecting": "connection-ended",
+"remote-client.stream-error": "connection-ended",
+"client-sdks.connection-lost": "connection-ended",
+"remote-client.reconnect-failed": "connection-ended",
+"remote-client.abandoned": "connection-ended",
+"remote-client.disconnected": "connection-ended",
+"client-config.disconnected": "connection-ended",
+"client-naming.reconnected": "connection-ended",
+"nacos.config-listen": "connection-ended",
+"remote.transport-terminated": "connection-ended",
+"access.v3.agent-register": "endpoint-registered",
+"access.v3.agent-beat": "endpoint-renewed",
+"access.v3.agent-deregister": "endpoint-removed",
 "naming-server.metadata-kept": "metadata-kept",
 "naming-server.server-status": "peer-alive",
 "naming-server.server-list": "member-step",

@@ -15,6 +15,8 @@ package struct LineValues: Sendable {
     case node, subscriber, sender
     /// A field such as `result=false`.
     case outcome
+    /// The innermost exception below the line.
+    case exception
 
     /// True if lines that differ in this value are about different things.
     package var identifies: Bool { ![.node, .subscriber, .sender].contains(self) }
@@ -25,12 +27,19 @@ package struct LineValues: Sendable {
     case zeroWeight, offline, unhealthy, persistent
   }
 
+  private static let maxExceptionLength = 120
+
   /// The distinct values of each role; default namespaces, groups and clusters are left out.
   package private(set) var values: [Role: [String]] = [:]
   /// The addresses in each state.
   package private(set) var states: [State: [String]] = [:]
   /// The time of the last heartbeat, in ms since the epoch.
   package private(set) var lastBeat: Int64?
+
+  /// The time for which the instance may be without heartbeats, in ms.
+  package private(set) var timeoutMs: Int64?
+  /// The id of the client or connection that the line is about.
+  package private(set) var client: String?
 
   package init() {}
 
@@ -41,7 +50,9 @@ package struct LineValues: Sendable {
     } else {
       addFields(line)
       let message = explanation.text[Int(explanation.message.start)...]
-      addPrinted(message.prefix { $0 != UInt8(ascii: "\n") })
+      let first = message.prefix { $0 != UInt8(ascii: "\n") }
+      addPrinted(first)
+      addException(in: message[first.endIndex...])
     }
   }
 
@@ -49,10 +60,11 @@ package struct LineValues: Sendable {
 
   package mutating func merge(_ other: LineValues) {
     for (role, texts) in other.values { values[role] = (self[role] + texts).distinct }
+    timeoutMs = other.timeoutMs ?? timeoutMs
     states.merge(other.states) { ($0 + $1).distinct }
   }
 
-  mutating func add(_ role: Role, _ text: String?) {
+  package mutating func add(_ role: Role, _ text: String?) {
     guard let text, !text.isEmpty, !self[role].contains(text) else { return }
     let isDefault =
       switch role {
@@ -110,6 +122,7 @@ package struct LineValues: Sendable {
   }
 
   private mutating func addFields(_ line: Explanation.Interpretation) {
+    client = line["client"]
     add(.address, line["address"])
     addService(line["service"])
     add(.namespace, line["namespace"])
@@ -122,6 +135,12 @@ package struct LineValues: Sendable {
     }
     if line["operation"]?.uppercased().contains("DELETE") == true { add(.outcome, "DELETE") }
     addOutcomes(["result", "state", "status"], of: line)
+  }
+
+  private mutating func addException(in trace: ArraySlice<UInt8>) {
+    guard let start = ErrorHeuristics.lastException(in: trace) else { return }
+    let line = trace[start...].prefix { $0 != UInt8(ascii: "\n") }
+    add(.exception, String(decoding: line, as: UTF8.self).clipped(to: Self.maxExceptionLength))
   }
 
   private mutating func addOutcomes(_ names: [String], of line: Explanation.Interpretation) {
@@ -140,7 +159,9 @@ package struct LineValues: Sendable {
         addOnce(role, address)
         for state in states { add(state, of: address) }
       case .emptyList: add(.size, "0")
-      case .timeout(let ms): add(.outcome, "timeout=\(ms)")
+      case .timeout(let ms):
+        add(.outcome, "timeout=\(ms)")
+        timeoutMs = Int64(ms)
       case .lastBeat(let time): lastBeat = time
       }
     }

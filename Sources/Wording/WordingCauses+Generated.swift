@@ -205,7 +205,7 @@ extension NodeSign: MessageArgument {
     case .`isUnlisted`: return Message(generated: Bilingual("the member lists differ", "成员列表不一致"))
     case .`isOutsideGroup`: return Message(generated: Bilingual("a Raft group lacks the node", "Raft 组中没有该节点"))
     case .`hasLostAddresses`: return Message(generated: Bilingual("a Raft group has unknown addresses", "Raft 组中有未知地址"))
-    case .`checksIdentity`: return Message(generated: Bilingual("the nodes began to check their server identity", "节点开始校验服务端身份"))
+    case .`checksIdentity`: return Message(generated: Bilingual("the nodes check their server identity", "节点在校验服务端身份"))
     case .`isMissed`: return Message(generated: Bilingual("requests between nodes failed", "节点之间的请求失败"))
     case .`lacksLeader`: return Message(generated: Bilingual("Raft had no leader there", "该处的 Raft 没有 Leader"))
     case .`worksSometimes`: return Message(generated: Bilingual("other requests succeeded in between", "其间也有请求成功"))

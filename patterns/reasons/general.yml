@@ -163,7 +163,7 @@ patterns:
       severity: info
       title: {en: 'the connection was refused', zh: '连接被拒绝'}
       cause: {en: 'The host was reached, but nothing listens on that port: the process is not running, or has not started yet.', zh: '主机可达，但该端口没有监听：进程未运行或尚未启动完成。'}
-      remedy: {en: 'Check that the process at the other end runs. If it does, check address and port; in a container localhost is the container itself. Nacos clients from 2.0 on need port 9848 (main port + 1000) as well as 8848.', zh: '确认对端进程在运行。若在运行，核对地址和端口；容器内的 localhost 指容器自身。2.0 起的 Nacos 客户端除 8848 外还需要 9848 端口（主端口 +1000）。'}
+      remedy: {en: 'Check that the process at the other end runs. If it does, check address and port; in a container localhost is the container itself. {if application}Nacos clients from 2.0 on need port 9848 (main port + 1000) as well as 8848.{/}', zh: '确认对端进程在运行。若在运行，核对地址和端口；容器内的 localhost 指容器自身。{if application}2.0 起的 Nacos 客户端除 8848 外还需要 9848 端口（主端口 +1000）。{/}'}
     source: {class: 'JVM', versions: 'all', basis: log}
     samples:
       - line: 'java.net.ConnectException: Connection refused'

@@ -73,6 +73,14 @@ ghost-instance:
         en: '{affected} removed {subject} {count} times in a row because no heartbeat arrived. Each time the removal failed, or something brought the instance back.'
         zh: '{affected} 因没有收到心跳，连续 {count} 次移除 {subject}：每次移除本身失败，或实例又被恢复。'
       advice: main
+    # Each removal works, and the client registers again.
+    beating:
+      title: {en: '{affected} removes {subject} at every check, although its client runs', zh: '{subject} 的客户端在运行，{affected} 却在每次检查时都将其移除'}
+      text:
+        en: '{affected} removed {subject} {count} times in a row, and it registered again in between. After a service was deleted, 1.x can keep checking its old copy, which gets no heartbeats.'
+        zh: '{affected} 连续 {count} 次移除 {subject}，其间它又重新注册。服务被删除后，1.x 可能继续检查其旧副本，而旧副本收不到心跳。'
+      advice:
+        - {en: 'Restart {affected}. Delete a service only after its providers have stopped.', zh: '请重启 {affected}。删除服务之前，请先停止其提供者。'}
     # The node cannot: its own HTTP client has stopped.
     deadClient:
       title: {en: '{affected} cannot remove {subject}: its own HTTP client has stopped', zh: '{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止'}
@@ -270,8 +278,8 @@ instance-expired:
         en: '{affected} slept or stood still for {silentMs}, and then removed {count} {count|instance|instances}: {detail}'
         zh: '{affected} 休眠或停顿了 {silentMs}，恢复后移除了 {count} 个实例：{detail}'
       text:
-        en: 'It logged nothing in that time and was not restarted. Afterwards the last heartbeats looked too old. A client that still runs registers again with its next heartbeat.'
-        zh: '其间它没有写任何日志，也没有重启。恢复后，最后一次心跳已被视为超时。仍在运行的客户端会随下一次心跳重新注册。'
+        en: 'It logged nothing in that time and was not restarted. Afterwards its clients looked silent. Those that still run register again by themselves.'
+        zh: '其间它没有写任何日志，也没有重启。恢复后，客户端都被视为已无响应。仍在运行的客户端会自行重新注册。'
       advice:
         - en: 'Keep the machine of {affected} awake; if it did not sleep, check the GC log and the load of its host.'
           zh: '请避免 {affected} 所在的机器休眠；若并未休眠，请检查 GC 日志和主机负载。'
@@ -279,10 +287,10 @@ instance-expired:
     host:
       title: {en: '{count} instances on {detail} were removed because no heartbeat came', zh: '{detail} 上的 {count} 个实例因没有心跳被移除'}
       text:
-        en: '{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. The common cause is the host.'
-        zh: '{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：问题都出在这台主机上。'
+        en: '{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. So they were stopped together, or their host was off or cut off.'
+        zh: '{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：它们被同时停止，或所在主机关机、断网。'
       advice:
-        - {en: 'Check whether {detail} is running and can reach {affected}.', zh: '请检查 {detail} 是否在运行，以及能否访问 {affected}。'}
+        - {en: 'Unless that was planned, check whether the applications on {detail} run and can reach {affected}.', zh: '若非计划内操作，请检查 {detail} 上的应用是否在运行，以及能否访问 {affected}。'}
   false-positives:
     - en: 'The instance may be alive: its heartbeats may have gone to a node whose access log was not read.'
       zh: '实例可能仍然存活：其心跳可能发到了未读取访问日志的节点。'
@@ -596,7 +604,7 @@ requests-refused:
       advice:
         - en: 'Check which user the client on {detail} logs in as, and whether that user may write to its namespace. If authentication was just switched on, the client may not log in at all.'
           zh: '请检查 {detail} 上的客户端以哪个用户登录，以及该用户是否有其命名空间的写权限。若刚开启鉴权，客户端可能根本没有登录。'
-        - en: 'On 3.3.0 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.'
+        - en: 'On {since:loginRequired} and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.'
           zh: '3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。'
     # Only who asks is known.
     unnamed:
@@ -614,6 +622,15 @@ requests-refused:
       advice:
         - en: 'Read nacos.log and naming-server.log of {node} at that time: they say why. {if cluster}Often the cluster has no leader, or the node that is responsible does not answer.{/} Then start the application again.'
           zh: '请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。{if cluster}常见原因是集群没有 Leader，或责任节点无响应。{/}之后重新启动该应用。'
+    # Heartbeats that the node does not serve.
+    unavailable:
+      title: {en: '{node} refuses the heartbeats from {detail} ({status})', zh: '{node} 拒绝了来自 {detail} 的心跳（{status}）'}
+      text:
+        en: '{node} answered {count} heartbeats from {detail} with {status}, and no later one worked. Its HTTP clients can neither register nor ask for lists there. Before {since:servesWithoutLeader}, a node is DOWN until it has had a raft leader.'
+        zh: '{node} 对来自 {detail} 的 {count} 次心跳返回了 {status}，之后也没有成功过。HTTP 客户端无法在该节点注册或查询列表。{since:servesWithoutLeader} 之前，节点在有 Raft Leader 之前状态一直是 DOWN。'
+      advice:
+        - en: '{if cluster}Send the HTTP clients to the other nodes until {node} serves again. {/}protocol-raft.log of {node} shows whether it lacks a leader.'
+          zh: '{if cluster}在 {node} 恢复服务之前，请让 HTTP 客户端连接其他节点。{/}{node} 是否缺少 Leader 见其 protocol-raft.log。'
     # The version of the node has no v1 and v2 APIs.
     404:
       case: legacy
@@ -765,6 +782,15 @@ service-flapping:
         en: 'The client at {detail} left {subject} {count} times within {lastedMs} and came back each time. Each time consumers lose its instance and get it back.'
         zh: '{detail} 上的客户端在 {lastedMs} 内 {count} 次离开 {subject}，每次又重新注册。消费者也随之反复失去和恢复它。'
       advice: main
+    # The heartbeats went on.
+    beating:
+      title: {en: '{affected} keeps removing {subject} although its heartbeats arrive', zh: '{affected} 反复移除 {subject}，但其心跳一直正常到达'}
+      text:
+        en: 'It removed {detail} {count} times within {lastedMs}, and a heartbeat brought it back each time. So the application ran, and the removals came from the server.'
+        zh: '{lastedMs} 内它移除了 {detail} {count} 次，每次都因心跳而恢复。可见应用一直在运行，移除来自服务端。'
+      advice:
+        - en: 'If the service was deleted before, restart {affected}: 1.x can keep checking the instances of a deleted service. Otherwise see in the access log who sends the DELETE requests.'
+          zh: '若该服务此前被删除过，请重启 {affected}：1.x 可能继续检查已删除服务的实例。否则请在访问日志中查看 DELETE 请求来自何处。'
     # Several instances of a service.
     several:
       title: {en: '{instances} instances of {subject} left and came back again and again', zh: '{subject} 的 {instances} 个实例反复上线又消失'}

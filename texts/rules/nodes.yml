@@ -467,11 +467,11 @@ raft-no-leader:
   summary: {en: 'A raft group had no leader', zh: 'Raft 组没有 Leader'}
   parts:
     meanwhile:
-      en: 'On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.'
-      zh: '2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。'
+      en: 'On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations need no leader, except before {since:servesWithoutLeader} on a node that has had none since its start: it answers HTTP clients with 503.'
+      zh: '2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不需要 Leader；但在 {since:servesWithoutLeader} 之前，启动后从未有过 Leader 的节点会以 503 拒绝 HTTP 客户端。'
     before:
-      en: 'During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.'
-      zh: '在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。'
+      en: 'During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online, on nodes that have had a leader since their start.'
+      zh: '在此期间无法修改持久化实例、服务和开关；在启动后有过 Leader 的节点上，临时实例及其上下线不受影响。'
     stored:
       en: 'If the addresses of the nodes have changed, alipay-jraft.log says that they are "not in conf". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.'
       zh: '若节点地址已变更，alipay-jraft.log 中会出现 "not in conf"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。'

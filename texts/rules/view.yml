@@ -137,6 +137,15 @@ push-failed:
       advice:
         - en: 'Check whether {affected} can reach {detail}, and whether that process runs. Restart the subscriber if its list stays old.'
           zh: '检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。'
+    # A push of one of these services succeeded afterwards.
+    arrived:
+      title: main
+      text:
+        en: '{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). A later attempt got through, so it only learned of the change late.'
+        zh: '{affected} 向 {detail} 的推送连续失败 {count} 次（{services} 个服务）。之后的一次推送已送达，因此它只是较晚得知变更。'
+      advice:
+        - en: 'Check whether the application on {detail} was paused or short of CPU at that time.'
+          zh: '请检查 {detail} 上的应用当时是否停顿或 CPU 不足。'
     # The node would have dropped a connection that sends nothing.
     alive:
       title: {en: '{detail} {ended|was running, but confirmed|is running, but confirms} no pushes from {affected}', zh: '{detail} 仍在运行，却不确认 {affected} 的推送'}

@@ -146,11 +146,6 @@ package final class ClusterState {
     servicesByClient[Int(node.rawValue)].contains(client, service)
   }
 
-  /// True if `node` is starting, shutting down or waking from a sleep, which all look the same to its peers.
-  package func isStartingOrStopping(_ node: NodeID, at moment: Instant) -> Bool {
-    nodes[Int(node.rawValue)].isStartingOrStopping(moment) || idlePeriods.isWaking(at: moment)
-  }
-
   // MARK: observe
 
   /// Applies the next event of a server, changing the event only to fill in a missing namespace.
@@ -353,8 +348,7 @@ package final class ClusterState {
     var latest = Instant.distantPast
     for node in 0...nodeCount { latest = max(latest, nodes[node].lastSeen ?? latest) }
     if latest > .distantPast, second - latest > IdlePeriods.minDurationMs {
-      let isSleep = nodes.contains { coverage.hasConnectionChecks(on: $0.node) }
-      idlePeriods.record(since: latest, at: second, isSleep: isSleep)
+      idlePeriods.record(since: latest, at: second)
     }
     recent.advance()
     prior.learnFromMissedDepartures(self)

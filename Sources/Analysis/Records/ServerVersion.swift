@@ -54,11 +54,18 @@ package enum VersionFact: CaseIterable, Sendable {
   case offlineOutlives
   case upgradeOptional
   case publishedSize
+  case servesWithoutLeader
   case microseconds
   case operatorAPIsOff
+  case newRuntime
+  case lockGroup
   case legacyAPIsGone
+  case pluginGroup
   case writesForwarded
   case listHasAllClusters
+  case raftChecksIdentity
+  case loginRequired
+  case snapshotLacksConnections
 
   /// The first release with this behaviour.
   package var since: ServerVersion {
@@ -67,9 +74,26 @@ package enum VersionFact: CaseIterable, Sendable {
     case .instancesApart: ServerVersion(2, 0, 0)
     case .offlineOutlives, .upgradeOptional: ServerVersion(2, 1, 0)
     case .publishedSize: ServerVersion(2, 1, 1)
-    case .microseconds, .operatorAPIsOff: ServerVersion(3, 0, 0)
-    case .legacyAPIsGone: ServerVersion(3, 2, 0)
+    case .servesWithoutLeader: ServerVersion(2, 4, 2)
+    case .microseconds, .operatorAPIsOff, .newRuntime, .lockGroup: ServerVersion(3, 0, 0)
+    case .legacyAPIsGone, .pluginGroup: ServerVersion(3, 2, 0)
     case .writesForwarded, .listHasAllClusters: ServerVersion(3, 2, 2)
+    case .raftChecksIdentity: ServerVersion(3, 2, 4)
+    case .loginRequired, .snapshotLacksConnections: ServerVersion(3, 3, 0)
+    }
+  }
+
+  /// The release of an earlier major version that has the behaviour too.
+  package var backport: ServerVersion? {
+    self == .snapshotLacksConnections ? ServerVersion(2, 5, 5) : nil
+  }
+
+  /// The name of the raft group that the release adds.
+  package var raftGroup: String? {
+    switch self {
+    case .lockGroup: "lock_acquire_service_v2"
+    case .pluginGroup: "plugin_state"
+    default: nil
     }
   }
 
@@ -93,7 +117,9 @@ package enum VersionFact: CaseIterable, Sendable {
 
 extension ServerVersion {
   /// Whether this release has the given behaviour.
-  package func has(_ fact: VersionFact) -> Bool { self >= fact.since }
+  package func has(_ fact: VersionFact) -> Bool {
+    self >= fact.since || fact.backport.map { $0.major == major && self >= $0 } == true
+  }
 
   /// The version without a zero patch number: `3.2` for 3.2.0, but `3.2.2` in full.
   package var short: String { patch == 0 ? "\(major).\(minor)" : text }

@@ -216,7 +216,7 @@ extension EventKind {
       .consumerAdded,
       .consumerChanged, .consumerDropped, .pushReceived, .connectionLost, .springStarting,
       .springStarted, .failoverSwitched, .clientStarted,
-      .reached,
+      .reached, .clientClosed,
       .registered:
       2
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,

@@ -60,6 +60,6 @@ remains: nil),
 NacosBug(issue: 15857, first: "2.0", last: "3.2.4", fixes: ["2.5.5", "3.3.0"], shownBy: ["lost-in-restart"],
 mechanism: Bilingual("when several nodes restart together, a peer's snapshot deletes new registrations", "多个节点同时重启时，其他节点的快照会删除新的注册"),
 workaround: Bilingual("restart the nodes one by one", "逐个重启节点"),
-remains: nil),
+remains: Bilingual("With the fix, a restarted node lacks the instances of gRPC clients for some seconds.", "修复后，重启的节点会在几秒内缺少 gRPC 客户端的实例。")),
   ]
 }

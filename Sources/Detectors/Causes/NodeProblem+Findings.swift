@@ -118,6 +118,7 @@ extension NodeProblemFinder {
     let isOfCluster = finding.rule.descriptor.consequence == .ofCluster
     let possible = near.filter { position in
       let one = all[position]
+      if one.isRestartOfSingleServer, finding.severity > .notice { return false }
       // Clients that know only that node are lost to all.
       let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
       let isOfGroup =

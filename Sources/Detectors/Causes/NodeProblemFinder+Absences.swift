@@ -128,20 +128,21 @@ extension NodeProblemFinder {
     }
   }
 
-  /// True if a new process ended the silence; the logs may end before it is up.
-  func endsWithNewProcess(_ silence: Finding) -> Bool {
+  /// The start of the new process that ended the silence, if any; it may have failed, or not be up when the logs end.
+  func newProcess(ending silence: Finding) -> Instant? {
     let state = cluster.state(of: silence.affected[0])
-    return state.processStart > silence.began
-      && state.processStart <= silence.ended + Tolerance.longestStart
-      && !state.stopping.contains { $0.at > silence.began && $0.at < state.processStart }
+    return ([state.processStart] + state.processStarts).first { start in
+      start > silence.began && start <= silence.ended + Tolerance.longestStart
+        && !state.stopping.contains { $0.at > silence.began && $0.at < start }
+    }
   }
 
   mutating func addSilences() {
     for silence in silences {
-      let (node, isNew) = (silence.affected[0], endsWithNewProcess(silence))
-      let state = cluster.state(of: node)
+      let (node, start) = (silence.affected[0], newProcess(ending: silence))
+      let (state, isNew) = (cluster.state(of: node), start != nil)
       var one = NodeProblem(silence)
-      if isNew { one.ended = max(one.ended, state.processStart) }
+      if let start { one.ended = max(one.ended, start) }
       let isMissed = isMissed(node, since: one.ended)
       // The first lines of a new process need not say that it is one, but peers reach a resumed node at once.
       let hasResumed =
@@ -159,7 +160,7 @@ extension NodeProblemFinder {
       one = concluded(
         one, from: signs, hidden: mayHaveRun ? [.isAbsent, .isOneWay] : [], likeliest: .pause)
       if !hasResumed, !one.candidates.isEmpty { one.kind = .silent }
-      if isNew {
+      if start == state.processStart {
         one.isStarting = state.isStarting(at: now) && (isMissed || state.unfinishedStart != nil)
       }
       if one.isStarting || !hasResumed && !isNew {

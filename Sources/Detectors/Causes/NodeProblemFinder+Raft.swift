@@ -75,7 +75,7 @@ extension NodeProblemFinder {
     }
     let relevant = findings.borrowed.filter {
       [.memberFlapping, .syncFailed, .raftMemberMissing].contains($0.rule)
-        || $0.isLoggedError && $0.logged?.event == .raftExcluded
+        || $0.logged?.event == .raftExcluded || $0.isRefusedIdentity
     }
     // A node that is stuck for long can take the majority away from one that is stuck briefly.
     for run in runs.sorted(by: { Self.durationMs($0) > Self.durationMs($1) }) {
@@ -88,6 +88,13 @@ extension NodeProblemFinder {
       let signs = signs(of: node, during: one, relevant)
       // These have a problem of their own, if they last.
       guard signs[.isMissed] != true, signs[.isOutsideGroup] != true else { continue }
+      if let refusal = relevant.first(where: {
+        $0.isRefusedIdentity && $0.affected == [node] && one.overlaps($0)
+      }) {
+        one.evidence.insert(contentsOf: refusal.evidence.prefix(1), at: 0)
+        append(concluded(one, from: [.checksIdentity: true, .lacksLeader: true]))
+        continue
+      }
       one.port = Int(own[0].measured[.port] ?? 0)
       one.isPartlyRecovered =
         !one.isOver && (Self.hasRecoveredGroup(own) || isHeardAgain(node, during: one, own))
@@ -247,4 +254,9 @@ extension NodeProblemFinder {
         && ($0.involves(anyOf: [node]) || $0.stopsGroup(finding, among: found))
     }
   }
+}
+
+extension Finding {
+  /// True for an error in which a peer's raft refuses the server identity, which proves that its port is open.
+  fileprivate var isRefusedIdentity: Bool { logged?.cause == "reasons-network.raft-identity" }
 }

@@ -61,7 +61,7 @@ extension NodeProblemFinder {
     func isRunning(_ peer: NodeID) -> Bool {
       cluster.history(of: peer).isRunning(at: error.ended)
         && cluster.history(of: peer).isMember(at: error.ended)
-        && !cluster.isStartingOrStopping(peer, at: error.ended)
+        && cluster.runsNormally(peer, at: error.ended)
         && !found.borrowed.contains {
           $0.isUnresponsive && $0.nodes == [peer] && $0.blockage.explains([.names], at: error.ended)
         }
@@ -117,7 +117,7 @@ extension NodeProblemFinder {
       let node = loss.doubt.node
       // A node that has stood still for an idle period finds all its clients silent.
       let stalls = cluster.observations.timers(of: node).stalls(from: loss.began, to: loss.doubt.at)
-      return !cluster.isStartingOrStopping(node, at: loss.doubt.at)
+      return cluster.runsNormally(node, at: loss.doubt.at)
         && !stalls.contains { $0.longest.lateMs >= NacosTiming.idleConnection }
         && !found.borrowed.contains {
           $0.nodes.contains(node) && $0.blockage.explains([.clients], at: loss.began)
@@ -158,7 +158,7 @@ extension NodeProblemFinder {
         failedPushes.contains(where: {
           $0.began <= silence.upperBound && silence.lowerBound <= $0.ended
         }),
-        !nodes.contains(where: { cluster.isStartingOrStopping($0, at: loss.firstDrop.at) }),
+        nodes.allSatisfy({ cluster.runsNormally($0, at: loss.firstDrop.at) }),
         !found.borrowed.contains(where: {
           $0.blocks(.clients) && $0.lasts(at: loss.firstDrop.at, within: Tolerance.recovery)
         })

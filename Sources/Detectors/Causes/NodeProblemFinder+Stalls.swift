@@ -66,7 +66,7 @@ extension NodeProblemFinder {
           collectedMs: $0.pause.durationMs)
       }
     }
-    for silence in silences where !endsWithNewProcess(silence) {
+    for silence in silences where newProcess(ending: silence) == nil {
       let isOpen = silence.healed != true
       guard !isOpen || now - silence.began <= Self.longestStallMs else { continue }
       let period = silence.began...max(silence.began, silence.ended)

@@ -85,6 +85,7 @@ package struct NodeProblemFinder {
       extendUntilServing(&all[index])
       let one = all[index]
       all[index].isPlanned = isPlanned(one)
+      all[index].isRestartOfSingleServer = one.isOrderly && one.isOver && cluster.isStandalone
       all[index].isShared = isShared(one)
       if one.nodes.count == 1, !one.hasLeft, one.definition.place != .configuration {
         all[index].removedAt = cluster.removal(of: one.nodes[0], in: one.period)

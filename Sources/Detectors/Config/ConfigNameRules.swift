@@ -14,6 +14,7 @@ struct ConfigNameRules: UntimedDetector {
     var published: Citation
     /// The last failed request for a similar name.
     var miss: (config: FetchedConfig, line: Citation)?
+    var firstMiss: Instant?
   }
   /// Published configurations that were not fetched yet, by name without extension.
   ///
@@ -26,9 +27,10 @@ struct ConfigNameRules: UntimedDetector {
     let config = FetchedConfig(clusterState.names.text(event.name))
     let stem = config.stem
     if isChange {
-      unfetched[stem] = nil
+      let earlier = unfetched.removeValue(forKey: stem)
       guard !config.checksum.isEmpty else { return }
       unfetched[stem] = UnfetchedConfig(config: config, published: Citation(event))
+      if earlier?.config.shown == config.shown { unfetched[stem]?.firstMiss = earlier?.firstMiss }
     } else if !config.checksum.isEmpty || config.namespace == "public" {
       // The client found its own or its profile's configuration. For "public" a node answers without logging a
       // checksum.
@@ -40,6 +42,7 @@ struct ConfigNameRules: UntimedDetector {
       let isSameStart = one.miss.map { event.at - $0.line.at <= Self.requestWindowMs } == true
       guard !isSameStart || config.name.count > stem.count else { return }
       unfetched[stem]?.miss = (config, Citation(event))
+      unfetched[stem]?.firstMiss = one.firstMiss ?? event.at
     }
   }
 
@@ -57,7 +60,8 @@ struct ConfigNameRules: UntimedDetector {
         (Self.requestWindowMs...UnresolvedIssues.longAgo).contains(now - line.at)
       else { return nil }
       return Finding(
-        rule: .configNameDiffers, severity: .warning, verdict: .likely, began: line.at, ended: now,
+        rule: .configNameDiffers, severity: .warning, verdict: .likely,
+        began: one.firstMiss ?? line.at, ended: now,
         healed: false, affected: [line.node], evidence: [one.published, line],
         opener: one.published, key: config.shown,
         detail: one.config.name == config.name ? one.config.inFull : one.config.shown)

@@ -90,7 +90,7 @@ extension DispositionRule {
     .lifecycle: [
       Self("start-failure-explained", .explained, omits: true) { $0.isExplainedStartFailure },
       Self("may-block-start", .toCheck, severity: .notice, certainty: .likely) { $0.mayBlockStart },
-      Self("start-or-stop", .harmless, omits: true) { $0.isPartOfStartOrStop },
+      Self("start-or-stop", .harmless, omits: true) { $0.isPartOfStartOrStop || $0.isPartOfWaking },
       Self("leaving-cluster", .harmless, omits: true) {
         $0.error.began >= $0.departure ?? .distantFuture
       },

@@ -177,6 +177,16 @@ final class ErrorFacts {
       || context.starts.isCausedByShutdown(error, logged)
   }
 
+  /// True for a request or connection that a sleep of the server's machine broke; the stall itself is reported.
+  var isPartOfWaking: Bool {
+    guard isOver, !logged.isFromApplication,
+      logged.resource == .database || logged.suppressionConditions.contains(.disturbed),
+      logged.resource != .stall, let sleep = context.clusterState.sleep(before: error.began)
+    else { return false }
+    return context.clusterState.sleep(before: error.ended) == sleep
+      && state.runsContinuously(from: sleep.lowerBound, to: error.ended)
+  }
+
   /// True for a message that a working application causes when it starts, unless the input shows nothing else.
   var isPartOfOrdinaryStart: Bool {
     guard !logged.isPasted, error.ended - error.began <= Tolerance.longestStart else {

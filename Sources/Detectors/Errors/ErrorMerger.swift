@@ -26,7 +26,7 @@ struct ErrorMerger {
     // Do not merge a few new lines with an earlier process's error, or a failed start with one before a successful
     // start.
     if let index = indices[kind],
-      !logged.isBrief && !starts.isGivenUp(of: error)
+      !logged.isBrief && !starts.isGivenUp(of: error) && starts.followsStartClosely(error)
         || !starts.separate(errors[index], from: error),
       !Self.isNewOccurrence(error, after: errors[index], clusterState),
       !Self.isOfAnotherFault(error, than: errors[index], context)

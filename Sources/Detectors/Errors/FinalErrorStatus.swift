@@ -166,12 +166,14 @@ final class FinalErrorStatus {
       || (isFromRunningApplication || isLesser) && latest > last + LoggedErrorRules.longBefore
   }
 
-  /// True for an undated error next to a dated successful start.
+  /// True for an undated error next to a dated successful start, or to the timers of a running server.
   ///
   /// It may come from a much earlier failed start.
   private var isBesideStart: Bool {
-    SyntheticTime.holds(error.ended.milliseconds)
-      && state.started.last.map { !SyntheticTime.holds($0.at.milliseconds) } == true
+    guard SyntheticTime.holds(error.ended.milliseconds) else { return false }
+    return state.started.last.map { !SyntheticTime.holds($0.at.milliseconds) } == true
+      || clusterState.role(of: state.node) == .server
+        && clusterState.coverage.hasRegularLines(on: state.node)
   }
 
   /// True if the error has only a time of day and no other log dates it.

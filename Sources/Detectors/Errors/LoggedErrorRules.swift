@@ -92,6 +92,8 @@ package struct LoggedErrorRules: UntimedDetector {
   private var offered: [String: Instant] = [:]
   /// The last configuration that each node has stored, if it logs that.
   private var lastStored: [NodeID: (name: NameID, at: Instant)] = [:]
+  /// The time at which each application last closed a client itself.
+  private var closedAt: [NodeID: Instant] = [:]
   /// The last error of an application.
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?
   /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
@@ -172,6 +174,7 @@ package struct LoggedErrorRules: UntimedDetector {
       // Servers connect to each of the others.
       guard event.log == .client else { return }
       for key in open(on: event.node, unless: .reconnected) { end(key, by: event) }
+    case .clientClosed: if event.log == .client { closedAt[event.node] = event.at }
     case .reached:
       guard let id = patterns?[PatternIndex(Int(event.a))].id else { return }
       if id == Self.dubboOverrides { countOverrideLine(before: event) }
@@ -253,6 +256,13 @@ package struct LoggedErrorRules: UntimedDetector {
     {
       return
     }
+    // A client that its application has just closed loses its connection.
+    if let closed = closedAt[key.node], event.at - closed <= Self.moment, key.reason == nil,
+      has(.reconnected, key)
+    {
+      return
+    }
+    if clusterState.isAboutNewRaftGroup(event) { return }
     // Of two changes at once, the newer one has won.
     if let stored = lastStored[key.node], stored.name == key.name,
       event.at - stored.at <= Self.moment,
@@ -527,7 +537,7 @@ extension RuleDescriptor {
     events: [
       .loggedError, .version, .nodeStarting, .nodeStarted, .nodeStopping, .connected, .raftLeader,
       .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .consumerAdded,
-      .reached, .alive, .configStored,
+      .reached, .clientClosed, .alive, .configStored,
     ],
     // Errors explained by a node problem are already dropped; the rest may be its cause.
     consequence: .none, needs: [.distro, .raft, .clients, .database],

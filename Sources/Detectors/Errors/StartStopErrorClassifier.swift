@@ -32,6 +32,13 @@ struct StartStopErrorClassifier {
     }
   }
 
+  /// False if the process had worked for minutes when it logged the error, so that it is not an earlier one that goes on.
+  func followsStartClosely(_ error: Finding) -> Bool {
+    let starts = error.affected.first.map { clusterState.state(of: $0).started } ?? []
+    guard let up = starts.last(where: { $0.at < error.began }) else { return true }
+    return error.began - up.at <= LoggedErrorRules.quietAfterSingleMs
+  }
+
   /// True if the node's last start was aborted after the error.
   func isGivenUp(of error: Finding) -> Bool {
     guard let node = error.affected.first, !node.isNone else { return false }

@@ -44,7 +44,7 @@ struct ConnectionRules: Detector {
   private static let firstEphemeralPort = 32_768
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.client.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
+    guard !event.client.isNone, clusterState.runsNormally(event.node, at: event.at) else {
       return
     }
     switch event.kind {

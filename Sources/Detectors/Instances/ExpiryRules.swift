@@ -38,6 +38,7 @@ struct ExpiryRules: Detector {
     /// The preceding member list change, if any, and the first few removals.
     var evidence: [Citation]
     var hasMoved: Bool
+    var instances: Set<InstanceID>
   }
   /// Lines about the same instance and node within this time are one removal, in ms.
   ///
@@ -62,8 +63,9 @@ struct ExpiryRules: Detector {
   private var deregistrations: [InstanceID: Citation] = [:]
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.instance.isNone else { return }
     switch event.kind {
+    case .clientDisconnect: wakings.recordDisconnect(event, clusterState)
+    case _ where event.instance.isNone: break
     case .deregister: recordDeregistration(event)
     case .autoDelete: removed(event, clusterState)
     case .autoDeleteFailed: withdrawExpiry(event)
@@ -180,7 +182,7 @@ struct ExpiryRules: Detector {
     return silence > (removal.deleteTimeoutMs ?? NacosTiming.beatExpiry) + slackMs
       && !clusterState.membership.hasChanged(from: since, to: removal.at)
       && clusterState.state(of: removal.node).runsContinuously(from: since, to: removal.at)
-      && !clusterState.isStartingOrStopping(removal.node, at: removal.at)
+      && clusterState.runsNormally(removal.node, at: removal.at)
   }
 
   var isIdle: Bool { waiting.isEmpty }
@@ -237,7 +239,13 @@ struct ExpiryRules: Detector {
   /// Counts the removal of a live instance towards a mass expiry.
   private mutating func sweep(_ event: Event, _ clusterState: ClusterState) {
     let citation = Citation(event)
+    if let sweep = sweeps.open[event.node], sweep.note.instances.contains(event.instance),
+      event.at - sweep.episode.last <= maxGapMs
+    {
+      return
+    }
     if sweeps.append(citation, to: event.node, maxGapMs: maxGapMs, minCount: minMassExpiryCount) {
+      sweeps.open[event.node]?.note.instances.insert(event.instance)
       if sweeps.open[event.node]?.note.evidence.count ?? 8 < 8 {
         sweeps.open[event.node]?.note.evidence.append(citation)
       }
@@ -248,7 +256,9 @@ struct ExpiryRules: Detector {
       .filter { $0.node == event.node }
     sweeps.begin(
       event.node, citation,
-      MassExpiry(evidence: moves.suffix(1).map(\.citation) + [citation], hasMoved: !moves.isEmpty))
+      MassExpiry(
+        evidence: moves.suffix(1).map(\.citation) + [citation], hasMoved: !moves.isEmpty,
+        instances: [event.instance]))
   }
 
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
@@ -285,7 +295,10 @@ extension RuleDescriptor {
 
   static let instanceExpired = RuleDescriptor(
     .instanceExpired, about: .instance, severities: [.notice, .warning], detector: ExpiryRules.self,
-    events: [.autoDelete, .autoDeleteFailed, .beat, .deregister, .unhealthy, .datumUnhealthy],
+    events: [
+      .autoDelete, .autoDeleteFailed, .beat, .deregister, .unhealthy, .datumUnhealthy,
+      .clientDisconnect,
+    ],
     consequence: .ofNodes, needs: [.clients, .distro],
     limits: [RuleLimit("one-host", \ExpiryRules.oneHost)])
 

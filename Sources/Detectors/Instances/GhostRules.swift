@@ -82,7 +82,12 @@ struct GhostRules: Detector {
           event.service, clusterState.names.address(event.client))
       else { return }
       watch(instance, event)
-    case .datumAdded: watch(event.instance, event)
+    case .datumAdded:
+      watch(event.instance, event)
+      // Without peers, only its client can have brought it back.
+      guard !loops.open.isEmpty, clusterState.standalone(event.node) != nil else { return }
+      loops.open[InstanceOnNode(instance: event.instance, node: event.node)]?.note.variant =
+        .beating
     case .datumRemoved, .unhealthy, .datumUnhealthy, .deregister:
       // A failed request removed nothing.
       guard event.kind != .deregister || event.status == 200 else { return }

@@ -88,7 +88,7 @@ struct PushRules: Detector {
   }
 
   private mutating func failed(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.name.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
+    guard !event.name.isNone, clusterState.runsNormally(event.node, at: event.at) else {
       return
     }
     guard !event.service.isNone else {
@@ -194,6 +194,7 @@ struct PushRules: Detector {
       measured: [.services: Int64(failing.services.count)], key: failing.text,
       detail: failing.text,
       variant: failing.text.hasPrefix("127.") ? .loopback : polls ? .udp : .main)
+    if finding.variant == .main, episode.healer != nil { finding.variant = .arrived }
     if failing.services.count == 1, let only = failing.services.first {
       finding.subject.service = only
     }

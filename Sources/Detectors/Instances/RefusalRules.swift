@@ -1,8 +1,8 @@
 import Analysis
 import Primitives
 
-/// Detects `requests-refused`: a client's heartbeats or registrations get 401 or 403 or use a missing API, or all its
-/// registrations fail.
+/// Detects `requests-refused`: a client's heartbeats or registrations get 401 or 403 or use a missing API, or all of
+/// them fail.
 ///
 /// The instance is removed 30 s later or never appears. A client that renews an expired token is refused only once.
 struct RefusalRules: Detector {
@@ -26,7 +26,7 @@ struct RefusalRules: Detector {
     var text: String
   }
   private var refusals = EpisodeTracker<CallerKey, RefusedRequest>("refused-requests")
-  /// Registrations that failed with a server error, until one succeeds.
+  /// Registrations and heartbeats that failed with a server error, until one succeeds.
   private var failures = EpisodeTracker<CallerKey, RefusedRequest>("failed-registrations")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -52,7 +52,7 @@ struct RefusalRules: Detector {
       }
       refusals.begin(key, Citation(event), refused)
     // The client asks the next node when one starts or stops.
-    case 500... where !clusterState.state(of: event.node).isStartingOrStopping(event.at):
+    case 500... where clusterState.runsNormally(event.node, at: event.at):
       guard !event.flags.contains(.forwarded) else { return }
       failures.extend(key, Citation(event), or: refused)
     default: break
@@ -71,6 +71,7 @@ struct RefusalRules: Detector {
       if event.status == VersionFact.operatorAPIsOff.status { return .gone }
       return clusterState.version(of: event.node)?.has(.legacyAPIsGone) == true ? .legacy : .missing
     }
+    if event.kind == .beatRefused, event.status >= 500 { return .unavailable }
     return event.status >= 500 ? .failed : event.instance.isNone ? .unnamed : .main
   }
 

@@ -4,7 +4,7 @@ import Primitives
 /// Collects the instances that a node removes because its machine slept.
 ///
 /// The heartbeat check compares with the wall clock (`ClientBeatCheckTask`), so its first run after a sleep finds every
-/// heartbeat too old. Clients that still run register again with their next one.
+/// heartbeat too old. The connection check does the same. Clients that still run register again by themselves.
 struct WakingExpiries: Sendable {
   /// How long after waking the check of every service has run, in ms; 1.x logs a removal in two rounds.
   private static let wakingMs = 2 * NacosTiming.beatCheck + Tolerance.sameMoment
@@ -23,50 +23,66 @@ struct WakingExpiries: Sendable {
   private var wakings: [Waking] = []
 
   /// Records an expiry and returns true if a sleep explains it.
-  mutating func record(_ removal: Event, isAlive: Bool, _ clusterState: ClusterState) -> Bool {
-    guard let sleep = Self.sleep(before: removal, clusterState) else { return false }
+  mutating func record(_ expiry: Event, isAlive: Bool, _ clusterState: ClusterState) -> Bool {
+    guard let sleep = Self.sleep(before: expiry, clusterState) else { return false }
+    let subject = Finding.Subject(
+      service: expiry.service, instance: expiry.instance, persistent: false)
+    record(expiry, of: subject, after: sleep, isAlive: isAlive, clusterState)
+    return true
+  }
+
+  /// Records the instances that a gRPC connection takes with it, if a sleep explains its end.
+  mutating func recordDisconnect(_ end: Event, _ clusterState: ClusterState) {
+    guard clusterState.sleep(before: end.at) != nil, clusterState.names.isConnection(end.client),
+      let sleep = Self.sleep(before: end, clusterState)
+    else { return }
+    let departures = clusterState.recent.departures
+    for number in (departures.first..<departures.end).reversed() {
+      guard departures[number].citation == Citation(end) else { break }
+      let subject = Finding.Subject(service: departures[number].service, client: end.client)
+      record(end, of: subject, after: sleep, isAlive: false, clusterState)
+    }
+  }
+
+  private mutating func record(
+    _ removal: Event, of subject: Finding.Subject, after sleep: Range<Instant>, isAlive: Bool,
+    _ clusterState: ClusterState
+  ) {
     let index = wakings.lastIndex { $0.node == removal.node && $0.sleep == sleep } ?? wakings.count
     if index == wakings.count { wakings.append(Waking(node: removal.node, sleep: sleep)) }
-    if wakings[index].removals.count < Self.maxEvidenceCount {
-      wakings[index].removals.append(Citation(removal))
+    let line = Citation(removal)
+    if wakings[index].removals.count < Self.maxEvidenceCount, wakings[index].removals.last != line {
+      wakings[index].removals.append(line)
     }
-    wakings[index].subjects.insert(
-      Finding.Subject(service: removal.service, instance: removal.instance, persistent: false))
-    wakings[index].services.insert(
-      clusterState.names.serviceName(clusterState.names.service(removal.instance)))
+    wakings[index].subjects.insert(subject)
+    wakings[index].services.insert(clusterState.names.serviceName(subject.service))
     if isAlive { wakings[index].hitsRunning = true }
-    return true
   }
 
   /// The time just before a removal in which no server ran, although none was restarted.
   private static func sleep(before removal: Event, _ clusterState: ClusterState) -> Range<Instant>?
   {
     let state = clusterState.state(of: removal.node)
-    guard
-      let sleep = clusterState.sleeps.last.flatMap({ isWaking(from: $0, at: removal.at) ? $0 : nil }
-      )
-        ?? overdueCheck(before: removal, state),
+    let common = clusterState.sleep(before: removal.at)
+    guard let sleep = common ?? overdueCheck(before: removal, state),
       state.runsContinuously(from: sleep.lowerBound, to: removal.at)
     else { return nil }
     guard clusterState.showsCluster else { return sleep }
     // In a cluster, a shorter standstill of all nodes is a fault of their host, and one of some nodes is a pause.
     let isOfAll =
       clusterState.nodeCount > 1 && clusterState.unreadMemberCount(at: removal.at) == 0
-      && sleep == clusterState.sleeps.last
+      && common != nil
     return isOfAll && sleep.upperBound - sleep.lowerBound > NodeProblemFinder.plannedMs
       ? sleep : nil
   }
 
   /// A silence of the node in which the check would have removed the instance; it shows a sleep without any timer lines.
   private static func overdueCheck(before removal: Event, _ state: NodeState) -> Range<Instant>? {
-    guard let (from, line) = state.silences.last, isWaking(from: from..<line.at, at: removal.at)
-    else { return nil }
+    guard let (from, line) = state.silences.last, removal.at - line.at <= wakingMs else {
+      return nil
+    }
     let dueMs = (removal.deleteTimeoutMs ?? NacosTiming.beatExpiry) + NacosTiming.beatCheck
     return line.at - from > dueMs ? from..<line.at : nil
-  }
-
-  private static func isWaking(from sleep: Range<Instant>, at moment: Instant) -> Bool {
-    moment - sleep.upperBound <= wakingMs
   }
 
   mutating func forget(_ retention: Retention) {

@@ -145,9 +145,8 @@ struct RaftMemberRules: Detector {
       else { continue }
       exclusions.open[node]?.note.causes = []
     }
-    // A node that logs nothing is down or paused, and still outside its groups.
     for (node, entry) in exclusions.open
-    where clusterState.state(of: node).lastSeen ?? second > entry.episode.last + Self.quietMs {
+    where Self.hasRunQuietly(node, since: entry.episode.last, clusterState) {
       exclusions.open[node]?.episode.healedAt = entry.episode.last
       // A raft log that ends with the line may be cut short, which the triage of logged errors judges.
       let last = entry.episode.last
@@ -160,6 +159,17 @@ struct RaftMemberRules: Detector {
     guard second >= nextCheck, !leadersLists.isEmpty else { return }
     nextCheck = second + Self.pollMs
     findUnjoinedMembers(at: second, clusterState)
+  }
+
+  /// True if the node has run for long enough to repeat its line; a sleep or a restart leaves it outside its groups.
+  private static func hasRunQuietly(
+    _ node: NodeID, since line: Instant, _ clusterState: ClusterState
+  ) -> Bool {
+    guard let seen = clusterState.state(of: node).lastSeen, seen > line + quietMs else {
+      return false
+    }
+    let history = clusterState.history(of: node)
+    return history.isSettled(at: seen) && history.isSettled(at: seen - quietMs)
   }
 
   /// The members in any present member's list whose raft log was not read, sorted.

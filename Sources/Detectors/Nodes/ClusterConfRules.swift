@@ -113,9 +113,10 @@ struct ClusterConfRules: Detector {
       let position = corrected.lastIndex(where: { $0.0 == line.node && $0.1 == .alone })
     else { return }
     var problem = corrected[position].2
+    // A shorter standstill is no idle period.
     guard problem.episode.healer == nil,
       clusterState.idlePeriods.awake(from: problem.episode.last, to: line.at)
-        <= ClusterConfRules.waiting
+        <= ClusterConfRules.waiting + IdlePeriods.minDurationMs
     else { return }
     corrected.remove(at: position)
     problem.episode.healedAt = nil

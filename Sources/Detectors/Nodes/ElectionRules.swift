@@ -42,7 +42,7 @@ struct ElectionRules: UntimedDetector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // Starts and stops move leaders, and a rolling restart moves them all. A standalone node elects itself.
     guard event.kind == .raftBecameLeader, !event.name.isNone, event.groupSize != 1,
-      !clusterState.servers.contains(where: { isUnsettled(clusterState.state(of: $0), event.at) })
+      !clusterState.servers.contains(where: { isUnsettled($0, at: event.at, clusterState) })
     else { return }
     let election = Citation(event)
     if var series = open.removeValue(forKey: event.name) {
@@ -65,8 +65,10 @@ struct ElectionRules: UntimedDetector {
   /// True if a node is starting or stopping.
   ///
   /// Without a "started" line, the first three minutes count as starting.
-  private func isUnsettled(_ state: NodeState, _ moment: Instant) -> Bool {
-    if state.isStartingOrStopping(moment) { return true }
+  private func isUnsettled(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) -> Bool
+  {
+    guard clusterState.runsNormally(node, at: moment) else { return true }
+    let state = clusterState.state(of: node)
     guard state.started.isEmpty, let first = state.firstSeen else { return false }
     return moment < first + Tolerance.longestStart
   }

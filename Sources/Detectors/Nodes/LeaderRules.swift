@@ -49,7 +49,8 @@ struct LeaderRules: Detector {
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // The errors of a standalone node say why it does not elect itself.
-    guard clusterState.standalone(event.node) == nil else { return }
+    guard clusterState.standalone(event.node) == nil, !clusterState.isAboutNewRaftGroup(event)
+    else { return }
     if event.kind == .raftInitialized {
       initialized[event.node] = event.at
       return
@@ -87,7 +88,7 @@ struct LeaderRules: Detector {
     let isNew =
       !event.isRepeated && event.kind == .raftNoLeader
       && initialized[event.node].map { event.at - $0 <= Tolerance.longestStart } == true
-    let isFelt = !isNew && !clusterState.isStartingOrStopping(event.node, at: event.at)
+    let isFelt = !isNew && clusterState.runsNormally(event.node, at: event.at)
     if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
     var loss = LeaderLoss(episode: LogEpisode(Citation(event)))
     if !event.name.isNone { loss.term = clusterState.leaders.terms[event.name] ?? 0 }

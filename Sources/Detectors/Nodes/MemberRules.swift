@@ -76,9 +76,9 @@ struct MemberRules: EpisodeDetector {
     _ event: Event, _ clusterState: ClusterState, _ peer: Int, owner: NodeID?
   ) -> Bool {
     if let owner { peers[peer].node = owner }
-    if clusterState.isStartingOrStopping(event.node, at: event.at) { return true }
+    if !clusterState.runsNormally(event.node, at: event.at) { return true }
     guard let node = peers[peer].node else { return false }
-    return clusterState.state(of: node).isStartingOrStopping(event.at)
+    return !clusterState.runsNormally(node, at: event.at)
       && clusterState.restarts(of: node).count < 2
   }
 
@@ -135,7 +135,7 @@ struct MemberRules: EpisodeDetector {
   private func isBeginning(_ event: Event, _ clusterState: ClusterState, _ peer: String) -> Bool {
     let state = clusterState.state(of: event.node)
     guard state.processStart == .distantPast, state.stopping.isEmpty else { return false }
-    return clusterState.node(of: peer).map { !clusterState.isStartingOrStopping($0, at: event.at) }
+    return clusterState.node(of: peer).map { clusterState.runsNormally($0, at: event.at) }
       ?? true
   }
 

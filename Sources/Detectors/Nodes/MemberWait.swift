@@ -80,6 +80,6 @@ struct MemberWait: Sendable {
     guard state.firstSeen != nil else {
       return clusterState.coverage.has(.nacos, on: node) ? false : nil
     }
-    return state.lastStop == nil && !state.isStartingOrStopping(moment)
+    return state.lastStop == nil && clusterState.runsNormally(node, at: moment)
   }
 }

@@ -97,15 +97,26 @@ package struct NodeRules: Detector {
     let isLate = event.flags.contains(.late) && lives[index].silent != nil
     if let last = lives[index].last, let onset = lives[index].silent, event.at > last.at, !isLate {
       lives[index].silent = nil
-      let wasMissed = wasMissed(lives[index], since: onset.since)
-      lives[index].lastSilence = silences.count
-      silences.append(
-        SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
-      silences[silences.count - 1].record(in: clusterState.interruptions)
+      if !Self.isCommonSleep(from: onset.since.at, to: event.at, clusterState) {
+        let wasMissed = wasMissed(lives[index], since: onset.since)
+        lives[index].lastSilence = silences.count
+        silences.append(
+          SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
+        silences[silences.count - 1].record(in: clusterState.interruptions)
+      }
     }
     if !isLate, citation.at >= lives[index].last?.at ?? .distantPast {
       lives[index].last = citation
     }
+  }
+
+  /// True if all nodes slept for nearly the whole silence; their last and first lines are some seconds apart.
+  private static func isCommonSleep(from: Instant, to: Instant, _ clusterState: ClusterState)
+    -> Bool
+  {
+    guard let sleep = clusterState.sleep(before: to) else { return false }
+    return sleep.upperBound - sleep.lowerBound > NodeProblemFinder.plannedMs
+      && abs(sleep.lowerBound - from) <= IdlePeriods.minDurationMs
   }
 
   /// Skipped pushes must not look like a longer gap than the node has had.

@@ -39,8 +39,10 @@ struct RaftRules: Detector {
   /// Episodes of unanswered raft requests, each flagged if the peer was also unreachable on other ports.
   private var silent = EpisodeTracker<LeaderAndPeer, Bool>("silent-raft-peers")
   private var wait = MemberWait()
+  private var standalone: Set<NodeID> = []
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard !clusterState.isAboutNewRaftGroup(event) else { return }
     wait.observe(event, clusterState)
     switch event.kind {
     case .raftPreVote: preVote(event, clusterState)
@@ -71,7 +73,7 @@ struct RaftRules: Detector {
 
   private mutating func preVote(_ event: Event, _ clusterState: ClusterState) {
     // A standalone node has no leader to follow: its errors say why it does not elect itself.
-    guard !clusterState.isStartingOrStopping(event.node, at: event.at),
+    guard clusterState.runsNormally(event.node, at: event.at),
       clusterState.standalone(event.node) == nil, !wait.awaitsMajority(event, clusterState)
     else { return }
     if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
@@ -100,7 +102,7 @@ struct RaftRules: Detector {
   // MARK: peers that do not answer
 
   private mutating func fail(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.peer.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at),
+    guard !event.peer.isNone, clusterState.runsNormally(event.node, at: event.at),
       !wait.awaitsPeer(event, clusterState)
     else { return }
     let line = LeaderAndPeer(node: event.node, peer: clusterState.names.text(event.peer))
@@ -119,6 +121,11 @@ struct RaftRules: Detector {
 
   private static func port(_ address: String) -> Int64? {
     address.lastIndex(of: ":").flatMap { Int64(address[address.index(after: $0)...]) }
+  }
+
+  /// A start that shows the mode may come only after the pre-votes of an earlier process.
+  mutating func finish(_ clusterState: ClusterState) {
+    standalone = Set(clusterState.servers.filter { clusterState.standalone($0) != nil })
   }
 
   var isIdle: Bool { prevotes.open.isEmpty && silent.open.isEmpty }
@@ -154,7 +161,9 @@ struct RaftRules: Detector {
   }
 
   func findings(at now: Instant) -> [Finding] {
-    let stuck = prevotes.all(minCount: minCount).map { finding($0, $1, $2, at: now) }
+    let stuck = prevotes.all(minCount: minCount).filter { !standalone.contains($0.key.node) }.map {
+      finding($0, $1, $2, at: now)
+    }
     let unheard =
       silent.closed
       + silent.open.values.filter { $0.episode.count >= requiredCount($0, until: now) }

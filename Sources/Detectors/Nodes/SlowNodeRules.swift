@@ -133,7 +133,7 @@ struct SlowNodeRules: UntimedDetector {
     rhythms[index].slow = SlowPeriod(
       began: first.due, first: first.line, last: last.line,
       runs: Int64(runs.count { $0.due >= first.due }), late: Int64(lateOnes.count),
-      searched: first.due, isAlone: clusterState.standalone(first.line.node) != nil)
+      searched: first.due, isAlone: clusterState.isSingleServer)
   }
 
   /// Looks for the request that waited longest for the node.

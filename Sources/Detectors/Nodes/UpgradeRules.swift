@@ -154,6 +154,25 @@ struct UpgradeRules: Detector {
   }
 }
 
+extension ClusterState {
+  /// True for a raft line about a group that some member's release lacks, which is a part of `upgrade-unfinished`.
+  func isAboutNewRaftGroup(_ event: Event) -> Bool {
+    guard event.log == .alipayJraft || event.log == .protocolRaft,
+      let own = version(of: event.node),
+      own.has(.lockGroup)
+    else { return false }
+    let groups = VersionFact.allCases.filter { fact in
+      fact.raftGroup != nil && own.has(fact)
+        && servers.contains { wasMember($0, at: event.at) && version(of: $0)?.has(fact) == false }
+    }.compactMap(\.raftGroup)
+    guard !groups.isEmpty else { return false }
+    // "Failed to join" names its group only in the stack trace, and any other group has lines of its own.
+    if event.kind == .raftNoLeader, event.name.isNone { return true }
+    let texts = [event.name, event.kind == .loggedError ? event.other : .none].map(names.text)
+    return groups.contains { group in texts.contains { $0.contains(group) } }
+  }
+}
+
 extension RuleDescriptor {
   static let upgradeUnfinished = RuleDescriptor(
     .upgradeUnfinished, about: .nodes, severities: [.warning], detector: UpgradeRules.self,

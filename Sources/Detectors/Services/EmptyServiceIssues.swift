@@ -61,10 +61,11 @@ struct EmptyServiceIssues {
     let first = clusterState.servers.compactMap { clusterState.state(of: $0).firstSeen }.min()
     // In a short excerpt, the last lines are the ones that the user cares about.
     let isExcerpt = end - (first ?? end) < 3 * Self.settling
+    let isLostInRestart = variant == .starting && !clusterState.isStandalone
     // An expired instance was gone long before its removal.
     guard variant == .silent || isExcerpt || end - service.last.changedAt > Self.settling,
       let reason = reason(
-        for: service.hidden > 0 ? .offline : variant == .starting ? .disconnected : variant,
+        for: service.hidden > 0 ? .offline : isLostInRestart ? .disconnected : variant,
         of: service.service, at: service.last.changedAt, hadSeveral: service.peakCount > 1,
         isRequested: request != nil)
     else { return nil }
@@ -86,6 +87,8 @@ struct EmptyServiceIssues {
     case .offline: return hadSeveral ? .takenOffline : nil
     case .asked: return hadSeveral ? .deregistered : nil
     case _ where wasRefused(service, before: moment): return nil
+    // Beside a standalone server, the only provider is often killed on purpose.
+    case _ where clusterState.isStandalone && !hadSeveral && !isInFault(moment): return nil
     // In a fault, an old copy from a peer is logged like a deregistration.
     case .left:
       return !isRequested && !clusterState.isStandalone && isInFault(moment) ? .vanished : nil

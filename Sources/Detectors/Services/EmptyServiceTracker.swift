@@ -14,8 +14,6 @@ struct EmptyServiceTracker: Sendable {
     var latest: Citation
     var since: Instant
     var ended: Instant?
-    /// The value of `ClusterState.changes` at the last check, used to skip unchanged services.
-    var seen: Int
     var count: Int64 = 1
     /// The largest number of instances that the service had.
     var peakCount: Int64
@@ -34,6 +32,8 @@ struct EmptyServiceTracker: Sendable {
     /// True if another service has an instance at that address in the end, which means that the application was
     /// renamed.
     var isRenamed = false
+    /// True if the providers of a standalone server left in the end, after which earlier gaps no longer matter.
+    var isGivenUp = false
   }
   /// The time at which each service's list became empty, pending confirmation.
   ///
@@ -70,15 +70,15 @@ struct EmptyServiceTracker: Sendable {
 
   /// Ends the empty period of each service that has an instance again.
   mutating func close(at second: Instant, _ clusterState: ClusterState) {
-    for (service, gap) in gaps where gap.ended == nil {
-      let changes = clusterState.changes(of: service)
-      guard changes != gap.seen else { continue }
-      gaps[service]?.seen = changes
-      if clusterState.isOffered(service) { gaps[service]?.ended = second }
-    }
-    for (service, gap) in forgotten where clusterState.changes(of: service) != gap.seen {
-      forgotten[service]?.seen = clusterState.changes(of: service)
-      if clusterState.isOffered(service) { forgotten[service] = nil }
+    for service in clusterState.takeChangedServices() {
+      let open = gaps[service].flatMap { $0.ended == nil ? $0 : nil }
+      guard open != nil || forgotten[service] != nil, clusterState.isOffered(service) else {
+        continue
+      }
+      forgotten[service] = nil
+      guard let open else { continue }
+      let polled = max(open.since, second - Self.pollMs)
+      gaps[service]?.ended = clusterState.firstAddition(to: service, after: polled) ?? second
     }
   }
 
@@ -101,7 +101,7 @@ struct EmptyServiceTracker: Sendable {
     if let asked, variant == .asked || variant == .offline { detail = names.text(asked.remote) }
     let gap = EmptyPeriod(
       opener: citation, began: emptied.since, latest: citation,
-      since: emptied.since, seen: clusterState.changes(of: service),
+      since: emptied.since,
       peakCount: Int64(emptied.peakCount),
       hidden: Int64(emptied.hidden),
       variant: variant, isVoluntary: variant == .left, detail: detail,
@@ -164,10 +164,14 @@ struct EmptyServiceTracker: Sendable {
     }
   }
 
-  /// Marks empty services whose application still runs under another name.
-  mutating func markRenamed(_ clusterState: ClusterState) {
+  /// Marks the empty services of a standalone server that were left, or whose application runs under another name.
+  mutating func markAbandoned(_ clusterState: ClusterState) {
+    guard clusterState.isStandalone else { return }
+    for (service, gap) in gaps where gap.ended == nil && gap.variant == .left {
+      gaps[service]?.isGivenUp = true
+    }
     let open = gaps.filter { $1.ended == nil && $1.hidden == 0 && !$1.address.isNone }
-    guard clusterState.isStandalone, !open.isEmpty else { return }
+    guard !open.isEmpty else { return }
     let offered = clusterState.offeredAddresses()
     for (service, gap) in open where clusterState.twin(of: service) == nil {
       gaps[service]?.isRenamed = offered.contains(gap.address)
@@ -192,7 +196,7 @@ struct EmptyServiceTracker: Sendable {
     (earlier + gaps).map { service, gap in
       let ended = max(gap.ended ?? (gap.isWitnessed ? now : gap.since), gap.since)
       // A single instance is missing whenever somebody deploys or stops it.
-      let isOutage = gap.peakCount > 1 && !gap.isVoluntary
+      let isOutage = gap.peakCount > 1 && !gap.isVoluntary && !gap.isGivenUp
       return Finding(
         rule: .serviceEmpty,
         severity: gap.isRenamed ? .info : isOutage ? .warning : .notice,

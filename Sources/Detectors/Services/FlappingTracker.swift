@@ -37,6 +37,8 @@ struct FlappingTracker: Sendable {
     /// Addresses of the first few flapping instances, and the evidence for those after the first.
     var names: [String]
     var others: [Citation] = []
+    /// True if a node removed the first instance although its heartbeats arrived.
+    var wasBeating: Bool
   }
   private var series: ContiguousArray<DepartureSeries> = []
   /// One-based indices into `series`, by departure key.
@@ -123,7 +125,7 @@ struct FlappingTracker: Sendable {
         FlappingEpisode(
           service: leaving.service, instance: leaving.instance, opener: one.first,
           began: one.first.at, latest: citation, count: Int64(one.count),
-          names: [name()]))
+          names: [name()], wasBeating: Self.wasBeating(leaving, clusterState)))
       return flappings.count - 1
     }
     flappings[place].began = min(flappings[place].began, one.first.at)
@@ -135,6 +137,17 @@ struct FlappingTracker: Sendable {
       flappings[place].others += [one.first, citation]
     }
     return place
+  }
+
+  private static func wasBeating(
+    _ leaving: RecentEvents.InstanceDeparture, _ clusterState: ClusterState
+  ) -> Bool {
+    // A heartbeat in the second of the removal may have come after it.
+    let end = leaving.at - NacosTiming.accessLogResolution
+    guard leaving.isV1, let beat = clusterState.lastBeat(of: leaving.instance, until: end) else {
+      return false
+    }
+    return leaving.at - beat < NacosTiming.beatTimeout
   }
 
   mutating func forget(_ retention: Retention) {
@@ -163,6 +176,7 @@ struct FlappingTracker: Sendable {
         finding.subject.instance = flapping.instance
         finding.variant = flapping.instance.isNone ? .client : .main
       }
+      if flapping.wasBeating { finding.variant = .beating }
       return finding
     }
   }

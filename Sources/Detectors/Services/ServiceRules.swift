@@ -45,11 +45,8 @@ struct ServiceRules: Detector {
       guard !leaving.isDeregistration, !clusterState.isRequested(leaving),
         !Self.wasAskedUnseen(leaving, clusterState)
       else { continue }
-      // A server that wakes removes whatever it has not heard from.
-      if let sleep = clusterState.sleeps.last, leaving.at - sleep.upperBound <= Tolerance.oneExpiry
-      {
-        continue
-      }
+      // A server that starts, stops or wakes removes whatever it has not heard from.
+      guard clusterState.runsNormally(leaving.node, at: leaving.at) else { continue }
       // Behind a proxy, nothing shows that two departures were of the same instance.
       guard !leaving.instance.isNone || !leaving.host.isNone else { continue }
       departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, clusterState)
@@ -83,7 +80,7 @@ struct ServiceRules: Detector {
     gaps.judgeLast(clusterState)
     gaps.forget(from: clusterState.closing)
     gaps.doubtUnwitnessed(clusterState)
-    gaps.markRenamed(clusterState)
+    gaps.markAbandoned(clusterState)
   }
 
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {

@@ -68,7 +68,7 @@ struct ClientCopyRules: Detector {
 
   private mutating func dropped(_ event: Event, _ clusterState: ClusterState) {
     guard !event.client.isNone, clusterState.names.isConnection(event.client),
-      !clusterState.isStartingOrStopping(event.node, at: event.at)
+      clusterState.runsNormally(event.node, at: event.at)
     else { return }
     for node in clusterState.servers where node != event.node {
       guard clusterState.isNative(event.client, on: node) else { continue }
@@ -137,7 +137,8 @@ struct ClientCopyRules: Detector {
     }
     guard clusterState.isNative(one.client, on: one.holder),
       (state.lastSeen ?? .distantPast) >= one.citation.at + NacosTiming.distroVerify,
-      !state.isStartingOrStopping(one.citation.at), state.processStart < one.citation.at
+      clusterState.runsNormally(one.holder, at: one.citation.at),
+      state.processStart < one.citation.at
     else { return false }
     // Connections from before the owner's last start are gone, even without a line.
     let made = Instant(clusterState.names.epochMilliseconds(one.client))

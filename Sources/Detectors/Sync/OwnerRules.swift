@@ -40,8 +40,8 @@ struct OwnerRules: EpisodeDetector {
     let text = clusterState.names.text(event.peer)
     let peer = clusterState.node(of: text) ?? .none
     // A node that starts or stops is not in every list yet, or still in some (docs/contributing/nacos.md, Logs).
-    if clusterState.isStartingOrStopping(event.node, at: event.at) { return }
-    if !peer.isNone, clusterState.isStartingOrStopping(peer, at: event.at) { return }
+    if !clusterState.runsNormally(event.node, at: event.at) { return }
+    if !peer.isNone, !clusterState.runsNormally(peer, at: event.at) { return }
     // So may be a member whose logs are missing. That the node has lost it is reported anyway.
     func has(_ list: [String]) -> Bool { list.contains { $0.hasPrefix(text + ":") } }
     let (membership, node) = (clusterState.membership, event.node)

@@ -44,9 +44,9 @@ struct SyncRules: UntimedDetector {
       return
     }
     // Failures during a start or shutdown are transient (docs/contributing/nacos.md, Logs).
-    guard !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
+    guard clusterState.runsNormally(event.node, at: event.at) else { return }
     let peer = peerNode(event.peer, clusterState)
-    if let peer, clusterState.isStartingOrStopping(peer, at: event.at) { return }
+    if let peer, !clusterState.runsNormally(peer, at: event.at) { return }
     let hang = event.kind == .distroEnd ? clusterState.observations.hang(endingWith: event) : nil
     // A connection attempt times out minutes after it began, when other sends may long have got through.
     if let hang, let recovery = hang.overtaken {

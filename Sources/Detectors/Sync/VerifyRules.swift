@@ -22,7 +22,7 @@ struct VerifyRules: EpisodeDetector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // `[DISTRO-VERIFY-FAILED]` is the first line of every failure; the next one names the peer.
     guard event.kind == .verifyDiffers, !event.client.isNone,
-      !clusterState.isStartingOrStopping(event.node, at: event.at)
+      clusterState.runsNormally(event.node, at: event.at)
     else { return }
     let key = ClientOnNode(node: event.node, client: event.client)
     if let last = episodes.open[key]?.episode.last, event.at - last <= maxGapMs {

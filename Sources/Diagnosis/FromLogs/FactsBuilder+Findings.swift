@@ -10,6 +10,7 @@ extension FactsBuilder {
     return all.borrowed.map { finding in
       var made = self.finding(finding)
       if finding.rule == .pushFailed { made.subscriber = InputText(finding.key) }
+      if made.isHostLoss { made.lostHost = InputText(finding.key) }
       if !finding.instances.isEmpty { addInstances(of: finding, to: &made) }
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       made.addBug(on: serverVersion(of: finding.mainNode))

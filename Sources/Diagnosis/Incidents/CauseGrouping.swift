@@ -58,6 +58,7 @@ extension Facts.NodeProblem {
     // Maintenance of another node that has ended well is not the beginning of a failure.
     if earlier.isPlanned, isAfterRecovery, !isOrderly, !isPlanned, !sharesNode { return false }
     if repeats(earlier) { return true }
+    if isRestartOfSingleServer || earlier.isRestartOfSingleServer { return kind == earlier.kind }
     let areBothShown = isShown && earlier.isShown
     switch (kind, earlier.kind) {
     // It does not end with the restart that set it off, and has its own repair.

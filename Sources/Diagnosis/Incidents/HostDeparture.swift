@@ -51,12 +51,19 @@ package struct HostDeparture {
       let open = services.compactMap { issuesByService[$0] }.joined()
         .filter { departure.coincides(with: issues[$0].since) }
       guard !open.isEmpty || latest[departure.host] == departure.at else { return nil }
-      let related = byTime.values(at: departure.at, within: 2 * windowMs)
-        .filter { departure.explains(findings[$0], services: services) }
+      let near = byTime.values(at: departure.at, within: 2 * windowMs)
+      // Not every instance has a timeline, so a finding may know more of them.
+      guard !near.contains(where: { departure.isPart(of: findings[$0]) }) else { return nil }
+      let related = near.filter { departure.explains(findings[$0], services: services) }
       // Failed calls alone have a better explanation of their own.
       if open.isEmpty, related.allSatisfy({ findings[$0].isAboutCalls }) { return nil }
       return (departure, open.map { .issue($0) } + related.map { .finding($0) })
     }
+  }
+
+  private func isPart(of finding: Facts.Finding) -> Bool {
+    finding.lostHost == host && finding.measured[.count] ?? 0 > instances.count
+      && finding.interval.isNear(at, within: Self.windowMs)
   }
 
   private func coincides(with time: Int64?) -> Bool {
@@ -74,12 +81,15 @@ package struct HostDeparture {
 
   private static func departures(in timeline: Facts.Timeline) -> [Instance] {
     let byNode = timeline.nodes.map { node in
-      zip(node.periods, node.periods.dropFirst()).compactMap { before, period -> Instance? in
+      node.periods.indices.dropFirst().compactMap { index -> Instance? in
+        let (before, period) = (node.periods[index - 1], node.periods[index])
         guard period.state == .gone, [.shown, .unknown].contains(before.state),
           !period.evidence.isEmpty, let at = period.from
         else { return nil }
+        // A stop or a sleep of the node ends the period too.
+        let back = node.periods[index...].first { [.shown, .offline].contains($0.state) }
         return Instance(
-          subject: timeline.subject, leftAt: at, returnedAt: period.to, evidence: period.evidence)
+          subject: timeline.subject, leftAt: at, returnedAt: back?.from, evidence: period.evidence)
       }
     }
     return simultaneous(byNode.flatMap(\.self)).compactMap { copies in

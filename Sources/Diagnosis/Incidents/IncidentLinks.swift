@@ -207,6 +207,7 @@ struct IncidentLinks {
     let start = Instant(trouble.start)
     let near = blockers.values(at: trouble.start)
       .filter { !$0.problem.isMinor && !$0.blockage.isLongUnderWay(at: start) }
+      .filter { !(trouble.isSevere && $0.problem.isRestartOfSingleServer) }
     func explains(_ blocker: Blocker, _ needs: [NodeChannel]) -> Bool {
       // What goes on after the recovery has a cause of its own.
       [trouble.start, trouble.lastLine ?? trouble.start]

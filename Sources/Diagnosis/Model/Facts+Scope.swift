@@ -75,3 +75,10 @@ extension Facts {
     return Dictionary(firstOf: indices.map { (findings[$0].id, $0) })
   }
 }
+
+extension Facts {
+  /// True if the last release of some node has the behaviour.
+  package func hasNode(with fact: VersionFact) -> Bool {
+    nodes.contains { $0.version.flatMap { ServerVersion($0.value.unredacted) }?.has(fact) == true }
+  }
+}

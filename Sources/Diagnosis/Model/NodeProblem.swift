@@ -69,6 +69,11 @@ extension Facts {
     /// True if the node was shut down cleanly and started again.
     package var isRestart: Bool { isOrderly && isOver && !hasLeft }
 
+    var isRestartOfSingleServer: Bool {
+      guard case .observed(let details) = origin else { return false }
+      return details.problem.isRestartOfSingleServer
+    }
+
     /// The channels that the problem blocked, and when.
     package var blockage: Blockage {
       let definition = (cause ?? kind?.usualCause)?.definition ?? .unknown

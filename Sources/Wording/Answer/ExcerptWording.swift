@@ -30,7 +30,10 @@ struct ExcerptWording: WordingClient {
   /// What the lines say, their values, and how often they came.
   private func row(_ series: LineSeries) -> RichText {
     var text = wording.localized(series.pattern.says.message)
-    let values = values(of: series).map { words($0) }
+    let reason = series.values[.exception].isEmpty ? series.reason : nil
+    let values =
+      values(of: series).map { words($0) }
+      + [reason].compactMap { $0.map { wording.localized($0.message) } }
     if !values.isEmpty {
       text = words(
         WordingExcerpt.withValues(says: text, values: values.joined(separator: words.semicolon)))
@@ -50,7 +53,7 @@ struct ExcerptWording: WordingClient {
       guard !texts.isEmpty, role != .outcome || !series.isOperation else { return nil }
       let names = NameList(texts.map { InputText($0) })
       return switch role {
-      case .address, .outcome: .plain(names: names)
+      case .address, .outcome, .exception: .plain(names: names)
       case .service: .service(names: names)
       case .namespace: .namespace(names: names)
       case .group: .group(names: names)
@@ -81,8 +84,14 @@ struct ExcerptWording: WordingClient {
     guard let consequence = series.consequence else { return [] }
     let repeats = wording.localized(consequence.repeats.message)
     var sentences = [series.goesOn ? repeats : wording.localized(consequence.once.message)]
+    if series.hasTimedOut { sentences.insert(words(WordingExcerpt.timedOut), at: 0) }
     if !series.goesOn, series.effect == .failure {
       sentences.append(words(WordingExcerpt.ifItGoesOn(meaning: repeats)))
+    }
+    if let timeout = series.shortTimeoutMs {
+      return [
+        words(WordingExcerpt.shortTimeout(timeout: RoundedDuration(atLeastOneSecond: timeout)))
+      ]
     }
     if let age = series.oldBeatAgeMs, series.effect == .expiry {
       return sentences + [words(WordingExcerpt.oldBeat(age: RoundedDuration(age)))]

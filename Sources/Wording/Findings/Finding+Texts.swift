@@ -95,7 +95,7 @@ private struct FindingWording {
       AdviceFormatter.safe(fill($0), fields: details.error?.placeholders ?? [:])
     }
     if let risk = details.risk {
-      return steps.map { ([$0] + risk.remainingBugs).paragraph }
+      return steps.map { ([$0] + risk.caveats).paragraph }
     }
     let affected = NameList(finding.nodes.affected)
     return switch details.extraCopy {

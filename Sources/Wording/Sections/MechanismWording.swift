@@ -20,6 +20,8 @@ struct MechanismWording: SectionBuilder {
       case .cameBack: .cameBack
       case .requestFailed: .requestFailed
       case .droppedWhileAlive: drop(of: first, on: nodes)
+      case .notLoaded where facts.hasNode(with: .snapshotLacksConnections):
+        .notInSnapshot(nodes: nodes)
       case .notLoaded: .notLoaded(nodes: nodes)
       case .oldStore: .oldStore(nodes: nodes)
       case .deadConnection: .deadConnection

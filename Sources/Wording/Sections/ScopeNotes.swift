@@ -90,10 +90,11 @@ package struct ScopeNotes: SectionBuilder {
     let nodes = facts.notEvaluable.filter {
       $0.rule != Rule.syncMissing.rawValue || !withPushLog.contains($0.node ?? "")
     }.compactMap(\.node)
+    let section: WordingHeading = wording.options.hasAppendix ? .input : .notRead
     var notes: [WordingNote] = []
-    if !nodes.isEmpty { notes.append(.limits(nodes: wording.enumeration(nodes))) }
+    if !nodes.isEmpty { notes.append(.limits(nodes: wording.enumeration(nodes), section: section)) }
     if !facts.inputProblems.isEmpty {
-      notes.append(.troublesNote(count: facts.inputProblems.count))
+      notes.append(.troublesNote(count: facts.inputProblems.count, section: section))
     }
     return notes.map { words($0) }
   }

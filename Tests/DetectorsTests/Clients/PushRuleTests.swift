@@ -40,7 +40,7 @@ struct PushRuleTests {
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
     Self.pushed(&scene, at: 118, to: "10.0.9.1", late: 560)
     let found = scene.judged(to: 200).findings(.pushFailed)
-    #expect(found.map(\.grade) == ["warning proved"])
+    #expect(found.map(\.grade) == ["warning proved arrived"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(1)] && one.detail == "10.0.9.1" && one.healed == true)
     #expect(one.measured[.count] == 3 && one.evidence.count == 3)

@@ -389,6 +389,6 @@ struct LateLogsTests {
     cluster.scene.life(1, .nodeStarted, at: 50)
     let state = cluster.scene.judged(to: 100).clusterState
     #expect(state.restarts(of: NodeID(1)).count == 1)
-    for node in state.servers { #expect(!state.isStartingOrStopping(node, at: Scenario.at(-85))) }
+    for node in state.servers { #expect(state.runsNormally(node, at: Scenario.at(-85))) }
   }
 }

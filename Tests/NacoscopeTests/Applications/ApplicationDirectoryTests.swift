@@ -115,7 +115,7 @@ struct ApplicationDirectoryTests {
     let answer = try Logs.answer([
       "shop/all.log": Logs.connects(at: "09:00:00") + errors + rest, "shop/error.log": errors,
     ])
-    #expect(answer.contains("logged 2 times"))
+    #expect(answer.contains("logged at least 2 times"))
   }
 
   @Test("An error that recurs after a successful start is dated from its recurrence")

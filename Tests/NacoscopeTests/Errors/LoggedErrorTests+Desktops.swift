@@ -268,7 +268,7 @@ extension LoggedErrorTests {
       "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 5_000)),
       "nacos-persistence.log": StandaloneServerLogs.log([300, 900, 2_500].map { ($0, error) }),
     ])
-    #expect(answer.contains("It was logged 3 times, with pauses."))
+    #expect(answer.contains("It was logged at least 3 times, with pauses."))
   }
 }
 

@@ -59,7 +59,7 @@ extension LoggedErrorTests {
       ]
       ),
     ])
-    #expect(answer.contains("shop has no instances left"))
+    #expect(answer.contains("shop lost its last instance and still has none"))
   }
 
   @Test("A service that was its own only subscriber is found empty without a push")

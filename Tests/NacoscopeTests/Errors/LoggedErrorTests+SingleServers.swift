@@ -272,7 +272,7 @@ extension LoggedErrorTests {
       "nacos.log": Self.log(runs), "naming-server.log": Self.line(5, "INFO a"),
       "naming-event.log": Self.log(events),
     ])
-    #expect(report.unresolvedIssues.map(\.kind) == [.empty])
+    #expect(report.findings.contains { $0.rule == "service-empty" && $0.healed == false })
   }
 
   @Test(

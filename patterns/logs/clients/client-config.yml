@@ -4,7 +4,7 @@ patterns:
   - id: client-config.worker
     says: {en: 'configurations are listened to, read or published', zh: '配置的监听、读取与发布'}
     level: INFO
-    match: '^(?:Nacos client key init properties:.*|\[[^\]]*+\] \[publish-single\] ok, dataId=.*|\[[^\]]*+\] \[unsubscribe\] .*|\[[^\]]*+\] \[subscribe\] .*|\[[^\]]*+\] \[polling-resp\] config changed\. dataId=.*|\[[^\]]*+\] \[data-received\] dataId=.*|get changedGroupKeys:.*|\[[^\]]*+\] \[server-push\] config changed\. dataId=.*|\[[^\]]*+\] Connected,notify listen context\.\.\.|\[[^\]]*+\] DisConnected,clear listen context\.\.\.|\[ rpc listen execute \] Interrupted, stop the config listen task now\.|Trying to shutdown transport client .*|Trying to shutdown rpc client .*|Remove rpc client .*|Shutdown executor .*|Shutdown multi task executor .*|\[[^\]]*+\] Connected,notify fuzzy listen context\.\.\.|\[[^\]]*+\] DisConnected,reset listen context|\[[^\]]*+\] DisConnected,reset  fuzzy watch consistence status|\[[^\]]*+\] \[add-listener\] ok, tenant=.*|\[[^\]]*+\] \[remove-listener\] ok, dataId=.*|\[[^\]]*+\] \[notify-context\] dataId=.*|\[[^\]]*+\] \[notify-ok\] dataId=.*|\[[^\]]*+\] \[notify-listener\] time cost=.*|nacos\.cache\.data\.init\.snapshot = .*|config listener notify warn timeout millis is set to .*|config listener notify warn timeout millis use default .* millis\s*|\[[^\]]*+\] \[notify-listener\] task submitted to user executor, dataId=.*|\[[^\]]*+\] \[notify-listener\] task execute in nacos thread, dataId=.*|limitTime:.*|\[ConfigHttpClientManager\] Completed destruction of NacosRestTemplate)$'
+    match: '^(?:Nacos client key init properties:.*|\[[^\]]*+\] \[publish-single\] ok, dataId=.*|\[[^\]]*+\] \[unsubscribe\] .*|\[[^\]]*+\] \[subscribe\] .*|\[[^\]]*+\] \[polling-resp\] config changed\. dataId=.*|\[[^\]]*+\] \[data-received\] dataId=.*|get changedGroupKeys:.*|\[[^\]]*+\] \[server-push\] config changed\. dataId=.*|\[[^\]]*+\] Connected,notify listen context\.\.\.|\[ rpc listen execute \] Interrupted, stop the config listen task now\.|Trying to shutdown transport client .*|Trying to shutdown rpc client .*|Remove rpc client .*|Shutdown executor .*|Shutdown multi task executor .*|\[[^\]]*+\] Connected,notify fuzzy listen context\.\.\.|\[[^\]]*+\] \[add-listener\] ok, tenant=.*|\[[^\]]*+\] \[remove-listener\] ok, dataId=.*|\[[^\]]*+\] \[notify-context\] dataId=.*|\[[^\]]*+\] \[notify-ok\] dataId=.*|\[[^\]]*+\] \[notify-listener\] time cost=.*|nacos\.cache\.data\.init\.snapshot = .*|config listener notify warn timeout millis is set to .*|config listener notify warn timeout millis use default .* millis\s*|\[[^\]]*+\] \[notify-listener\] task submitted to user executor, dataId=.*|\[[^\]]*+\] \[notify-listener\] task execute in nacos thread, dataId=.*|limitTime:.*|\[ConfigHttpClientManager\] Completed destruction of NacosRestTemplate)$'
     source: {class: 'ClientWorker, NacosConfigService, CacheData, Limiter, ConfigHttpClientManager', versions: 'all'}
     samples:
       - line: '[naming] [publish-single] ok, dataId=app.yml, group=DEFAULT_GROUP, tenant=public, config=value'
@@ -15,7 +15,6 @@ patterns:
       - line: 'get changedGroupKeys:app.yml+DEFAULT_GROUP'
       - line: '[10.1.1.9:51234] [server-push] config changed. dataId=app.yml, group=DEFAULT_GROUP,tenant=public'
       - line: '[10.1.1.9:51234] Connected,notify listen context...'
-      - line: '[10.1.1.9:51234] DisConnected,clear listen context...'
       - line: '[ rpc listen execute ] Interrupted, stop the config listen task now.'
       - line: 'Trying to shutdown transport client value'
       - line: 'Trying to shutdown rpc client com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc'
@@ -23,8 +22,6 @@ patterns:
       - line: 'Shutdown executor value'
       - line: 'Shutdown multi task executor value'
       - line: '[10.1.1.9:51234] Connected,notify fuzzy listen context...'
-      - line: '[10.1.1.9:51234] DisConnected,reset listen context'
-      - line: '[10.1.1.9:51234] DisConnected,reset  fuzzy watch consistence status'
       - line: '[naming] [add-listener] ok, tenant=public, dataId=app.yml, group=DEFAULT_GROUP, cnt=com.alibaba.nacos.core.Handler'
       - line: '[naming] [remove-listener] ok, dataId=app.yml, group=DEFAULT_GROUP, cnt=com.alibaba.nacos.core.Handler'
       - line: '[naming] [notify-context] dataId=app.yml, group=DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592'
@@ -205,3 +202,12 @@ patterns:
       - line: 'Execute  fuzzy watch config change error.'
       - line: ' fuzzy watch pattern over limit,pattern ->public>>DEFAULT_GROUP>>order-* ,fuzzy watch will be suppressed'
       - line: 'fuzzy watch pattern over limit,pattern ->public>>DEFAULT_GROUP>>order-* ,fuzzy watch will be suppressed'
+  - id: client-config.disconnected
+    says: {en: 'the client for configurations lost its connection', zh: '配置客户端的连接已断开'}
+    level: INFO
+    match: '^\[[^\]]*+\] DisConnected,(?:clear|reset) .*$'
+    source: {class: 'ClientWorker', versions: '>=2.0.0'}
+    samples:
+      - line: '[10.1.1.9:51234] DisConnected,clear listen context...'
+      - line: '[10.1.1.9:51234] DisConnected,reset listen context'
+      - line: '[10.1.1.9:51234] DisConnected,reset  fuzzy watch consistence status'

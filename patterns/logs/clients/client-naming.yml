@@ -189,11 +189,9 @@ patterns:
   - id: client-naming.redo
     says: {en: 'registrations and subscriptions are done again after a new connection', zh: '重连后重做注册与订阅'}
     level: INFO
-    match: '^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$'
+    match: '^(?:Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$'
     source: {class: 'NamingGrpcConnectionEventListener, NamingGrpcRedoService, RedoScheduledTask, AbstractRedoService', versions: '>=2.0.1'}
     samples:
-      - line: 'Grpc re-connect, redo subscribe services'
-      - line: 'Grpc re-connect, redo register services'
       - line: 'Shutdown grpc redo service executor value'
       - line: 'Redo instance operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc'
       - line: 'Redo subscriber operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc#DEFAULT'
@@ -206,6 +204,7 @@ patterns:
       topics: [nacos]
       after: {count: 3, seconds: 6}
       unless: [reconnected]
+      follows: [reasons.client-shut-down]
       title: {en: '{node} has no connection to Nacos, so it cannot register', zh: '{node} 与 Nacos 没有连接：注册请求处于等待中'}
       cause: {en: 'Every 3 s the client wants to register and subscribe again, but skips that because it has no connection.', zh: '它每 3 秒检查能否重新注册和订阅，因没有连接而跳过。'}
       remedy: {en: 'Find the lines that say why it cannot connect. Usually it cannot reach port 9848 (8848 + 1000) of the server.', zh: '查看说明无法连接原因的日志，通常是服务端的 9848 端口（8848 + 1000）。'}
@@ -405,3 +404,11 @@ patterns:
       - line: 'selfLocationTag:null'
       - line: 'string empty and then execute cause an exception.'
       - line: 'string not empty and then execute cause an exception.'
+  - id: client-naming.reconnected
+    says: {en: 'the client has connected again, and repeats its registrations and subscriptions', zh: '客户端已重新连接，正在重做注册和订阅'}
+    level: INFO
+    match: '^Grpc re-connect, redo (?:subscribe|register) services$'
+    source: {class: 'NamingGrpcConnectionEventListener', versions: '>=2.0.1'}
+    samples:
+      - line: 'Grpc re-connect, redo subscribe services'
+      - line: 'Grpc re-connect, redo register services'

@@ -186,7 +186,7 @@ patterns:
     says: {en: 'the server did not answer a health check; another connection is tried', zh: '服务端未响应健康检查，准备重连'}
     level: INFO
     log: [nacos, client]
-    match: '^\[[^\]]*+\] ?Server healthy check fail, ?currentConnection ?= ?.*$'
+    match: '^\[(?![^\]]*_config-)[^\]]*+\] ?Server healthy check fail, ?currentConnection ?= ?.*$'
     trouble:
       severity: warning
       after: {count: 5, seconds: 60}
@@ -198,6 +198,21 @@ patterns:
     samples:
       - line: '[10.1.1.9:51234] Server healthy check fail, currentConnection = 1695112233445_10.1.1.5_54321'
       - line: '[naming]Server healthy check fail,currentConnection=1695112233445_10.1.1.5_54321'
+  - id: remote-client.config-unhealthy
+    says: {en: 'the server did not answer a health check of the connection for configurations', zh: '服务端没有应答配置连接的健康检查'}
+    level: INFO
+    log: [nacos, client]
+    match: '^\[(?=[^\]]*_config-)[^\]]*+\] ?Server healthy check fail, ?currentConnection ?= ?.*$'
+    trouble:
+      severity: warning
+      after: {count: 5, seconds: 60}
+      unless: [starting, disturbed]
+      title: {en: '{node} finds its connection for configurations dead and connects again', zh: '{node} 发现配置连接失效并重连'}
+      cause: {en: 'The server did not answer the health check of that connection. Changed configurations arrive late; registrations use another connection.', zh: '服务端没有应答该连接的健康检查。配置变更会较晚到达；注册使用的是另一个连接。'}
+      remedy: {en: 'Check whether the server or {this-host} is overloaded, and whether a proxy between them ends idle connections.', zh: '检查服务端与{this-host}是否过载，以及两者之间的代理是否切断空闲连接。'}
+    source: {class: 'RpcClient', versions: '>=2.0.0'}
+    samples:
+      - line: '[5b1e07c2_config-0] Server healthy check fail, currentConnection = 1695112233445_10.1.1.5_54321'
   - id: remote-client.healthy
     says: {en: 'the server answered a health check after all', zh: '服务端健康检查成功'}
     level: INFO
@@ -220,16 +235,14 @@ patterns:
       - line: '[naming] Abandon prev connection ,server is  10.0.0.2:8848, connectionId is 1695112233445_10.1.1.5_54321'
       - line: '[10.1.1.9:51234] Abandon prev connection, server is 10.0.0.2:8848, connectionId is 1695112233445_10.1.1.5_54321'
   - id: remote-client.notified
-    says: {en: 'listeners are notified that the connection came or went', zh: '通知监听者连接建立或断开'}
+    says: {en: 'listeners are notified of a new connection', zh: '已将新连接通知监听器'}
     level: INFO
     log: [nacos, client]
-    match: '^\[[^\]]*+\] ?Notify (?:connected|disconnected) event to listeners\.?$'
+    match: '^\[[^\]]*+\] ?Notify connected event to listeners\.?$'
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Notify connected event to listeners.'
-      - line: '[10.1.1.9:51234] Notify disconnected event to listeners'
       - line: '[naming]Notify connected event to listeners.'
-      - line: '[naming]Notify disconnected event to listeners'
   - id: remote-client.notify-failed
     says: {en: 'a listener failed when the connection came or went', zh: '连接事件监听者出错'}
     level: ERROR
@@ -318,14 +331,12 @@ patterns:
   - id: remote-client.shutdown
     says: {en: 'the gRPC client stops', zh: 'gRPC 客户端停止'}
     log: [nacos, client]
-    match: '^(?:Shutdown grpc executor .*|Shutdown ? client event executor .*|Shutdown rpc client ?, ?set status to shutdown|\[[^\]]*+\] ?(?:Client is shutdown ?, ?stop reconnect to server|RpcClient shutdown exception, errorMessage =.*))$'
+    match: '^(?:Shutdown grpc executor .*|Shutdown ? client event executor .*|\[[^\]]*+\] ?(?:Client is shutdown ?, ?stop reconnect to server|RpcClient shutdown exception, errorMessage =.*))$'
     source: {class: 'GrpcClient, RpcClient', versions: '>=2.0.0'}
     samples:
       - line: 'Shutdown grpc executor value'
       - line: 'Shutdown  client event executor 10.1.1.9:51234'
       - line: 'Shutdown client event executor 10.1.1.9:51234'
-      - line: 'Shutdown rpc client ,set status to shutdown'
-      - line: 'Shutdown rpc client, set status to shutdown'
       - line: '[naming] Client is shutdown ,stop reconnect to server'
       - line: '[10.1.1.9:51234] Client is shutdown, stop reconnect to server'
       - line: '[naming]RpcClient shutdown exception, errorMessage =java.net.ConnectException: Connection refused'
@@ -569,3 +580,21 @@ patterns:
     source: {class: 'DefaultPackageScan', versions: '>=2.1.2'}
     samples:
       - line: 'scan path: /home/nacos/data failed'
+  - id: remote-client.disconnected
+    says: {en: 'the client lost its connection to a server', zh: '客户端与服务端的连接已断开'}
+    level: INFO
+    log: [nacos, client]
+    match: '^\[[^\]]*+\] ?Notify disconnected event to listeners\.?$'
+    source: {class: 'RpcClient', versions: '>=2.0.0'}
+    samples:
+      - line: '[10.1.1.9:51234] Notify disconnected event to listeners'
+      - line: '[naming]Notify disconnected event to listeners'
+  - id: remote-client.closed-on-purpose
+    says: {en: 'the program closes its gRPC client', zh: '程序主动关闭了 gRPC 客户端'}
+    log: [nacos, client]
+    match: '^Shutdown rpc client ?, ?set status to shutdown$'
+    event: client-closed
+    source: {class: 'RpcClient', versions: '>=2.0.0'}
+    samples:
+      - line: 'Shutdown rpc client ,set status to shutdown'
+      - line: 'Shutdown rpc client, set status to shutdown'

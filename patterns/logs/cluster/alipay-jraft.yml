@@ -209,7 +209,7 @@ patterns:
   - id: alipay-jraft.vote-unreachable
     says: {en: 'another node could not be asked for its vote', zh: '无法向其它节点请求投票'}
     level: WARN
-    match: '^Node <[^/>]+/[^>]+> (?:PreVote|RequestVote) to (?<peer>\S+) error: .*$'
+    match: '^Node <[^/>]+/[^>]+> (?:PreVote|RequestVote) to (?<peer>\S+) error: (?!.*(?:UNAUTHENTICATED|Peer id not found)).*$'
     trouble:
       severity: warning
       topics: [peer]
@@ -222,14 +222,28 @@ patterns:
       remedy: {en: 'Check that {peer} runs and still has that address{if cluster}, and open its raft port (main port - 1000) between all nodes{/}.', zh: '确认 {peer} 在运行且地址未变{if cluster}，并在所有节点之间开放其 Raft 端口（主端口 - 1000）{/}。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
-      - line: 'Node <naming_service_metadata/10.77.0.3:7848> RequestVote to 10.77.0.1:7848 error: Status[ENOENT<1012>: Peer id not found: 10.77.0.1:7848, group: naming_service_metadata].'
-        fields: {peer: '10.77.0.1:7848'}
-      - line: 'Node <nacos_config/10.77.0.3:7848> RequestVote to 10.77.0.2:7848 error: Status[ENOENT<1012>: Peer id not found: 10.77.0.2:7848, group: nacos_config].'
-        fields: {peer: '10.77.0.2:7848'}
       - line: 'Node <naming_persistent_service/10.77.0.2:7848> RequestVote to 10.77.0.1:7848 error: Status[EINTERNAL<1004>: RPC exception:UNAVAILABLE: io exception].'
         fields: {peer: '10.77.0.1:7848'}
       - line: 'Node <naming_instance_metadata/10.77.0.2:7848> PreVote to 10.77.0.3:7848 error: Status[EINTERNAL<1004>: RPC exception:DEADLINE_EXCEEDED: deadline exceeded after 4.999898170s. [remote_addr=10.77.0.3/10.77.0.3:7848]].'
         fields: {peer: '10.77.0.3:7848'}
+  - id: alipay-jraft.vote-rejected
+    says: {en: 'another node was reached, and rejected the request for its vote', zh: '已连上其它节点，但对方拒绝了投票请求'}
+    level: WARN
+    match: '^Node <(?<raftGroup>[^/>]+)/[^>]+> (?:PreVote|RequestVote) to (?<peer>\S+) error: (?=.*(?:UNAUTHENTICATED|Peer id not found)).*$'
+    trouble:
+      severity: warning
+      after: {count: 3, seconds: 30}
+      about: peer
+      unless: [starting, disturbed]
+      title: {en: '{peer} rejects the raft requests of {node}', zh: '{peer} 拒绝了 {node} 的 Raft 请求'}
+      cause: {en: 'Its raft port is open. It lacks the group, or does not accept this node.', zh: '其 Raft 端口是通的。它没有该组，或不认可本节点。'}
+      remedy: {en: 'Compare the versions, cluster.conf and the server identity of both nodes.', zh: '请比对两个节点的版本、cluster.conf 和服务端身份。'}
+    source: {class: 'NodeImpl', versions: 'all'}
+    samples:
+      - line: 'Node <naming_service_metadata/10.77.0.3:7848> RequestVote to 10.77.0.1:7848 error: Status[ENOENT<1012>: Peer id not found: 10.77.0.1:7848, group: naming_service_metadata].'
+        fields: {raftGroup: 'naming_service_metadata', peer: '10.77.0.1:7848'}
+      - line: 'Node <nacos_config/10.0.0.2:7848> PreVote to 10.0.0.3:7848 error: Status[EINTERNAL<1004>: RPC exception:UNAUTHENTICATED: Nacos server identity not matched].'
+        fields: {raftGroup: 'nacos_config', peer: '10.0.0.3:7848'}
   - id: alipay-jraft.channel-init-failed
     says: {en: 'another node is not reachable by raft', zh: 'Raft 无法连接其它节点'}
     level: WARN
@@ -335,6 +349,7 @@ patterns:
   - id: alipay-jraft.connected
     says: {en: 'a connection to a raft port was opened', zh: '已建立到 Raft 端口的连接'}
     level: INFO
+    log: [alipay-jraft, nacos]
     match: '^The channel (?<peer>\S+) has successfully established\.$'
     event: raft-connected
     source: {class: 'GrpcClient', versions: 'all'}
@@ -344,6 +359,7 @@ patterns:
   - id: alipay-jraft.channel
     says: {en: 'a channel between two nodes changed its state', zh: '节点间通道状态变化'}
     level: INFO
+    log: [alipay-jraft, nacos]
     match: '^(?:The channel \S+ is in state: \w+\.|Creating new channel to: \S+\.|There has been some transient failure on this channel \S+\.|This channel \S+ has started shutting down\..*|Channel in \w+ state: \S+\.|Channel\[[^\]]+\] in \[\w+\] state \d+ times, .*|Shutdown managed channel: .*|Fail to shutdown managed channel: .*|Connection disconnected: .*)$'
     source: {class: 'GrpcClient', versions: 'all'}
     samples:

@@ -102,7 +102,7 @@ patterns:
       unless: [starting, disturbed]
       follows: [alipay-jraft.not-a-member]
       title: {en: '{node} knows no leader of the raft group {raftGroup}', zh: '{node} 不知道 Raft 组 {raftGroup} 的 Leader'}
-      cause: {en: 'The group has not elected a leader, or this node cannot reach the other members. Until then, this node cannot change the offline state, weight or metadata of an instance, or register a persistent instance.', zh: '该组成员没有选出 Leader，或本节点无法访问它们。期间无法经本节点修改实例的上下线状态、权重、元数据，也不能注册永久实例。'}
+      cause: {en: 'The group has not elected a leader, or this node cannot reach the other members. Until then, what the group holds cannot be changed through this node: offline states, weights and persistent instances in the naming groups, configurations in nacos_config.', zh: '该组尚未选出 Leader，或本节点无法访问其他成员。在此之前，无法通过本节点修改该组保存的数据：naming 各组中的上下线状态、权重和持久实例，nacos_config 中的配置。'}
       remedy: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others. A single server must be started with -m standalone.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。单机须以 -m standalone 启动。'}
       in-cluster: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。'}
       last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
@@ -122,7 +122,7 @@ patterns:
       severity: warning
       after: {count: 5, seconds: 120}
       unless: [starting, disturbed]
-      follows: [alipay-jraft.heartbeat-failed, alipay-jraft.vote-unreachable, alipay-jraft.channel-init-failed, alipay-jraft.connect-failed, protocol-raft.refresh-failed, alipay-jraft.not-a-member]
+      follows: [alipay-jraft.heartbeat-failed, alipay-jraft.vote-unreachable, alipay-jraft.vote-rejected, alipay-jraft.channel-init-failed, alipay-jraft.connect-failed, protocol-raft.refresh-failed, alipay-jraft.not-a-member]
       title: {en: '{node} cannot find out who leads a raft group', zh: '{node} 无法获知 Raft 组的 Leader'}
       cause: {en: 'Its regular request to the members of the group fails. It may send changes, such as an offline, to a former leader, where they fail.', zh: '它对该组成员的定期查询失败，可能把下线等变更发给原来的 Leader 而导致失败。'}
       remedy: {en: '{if cluster}Check that most members run and that each reaches port 7848 of the others.{/}{if standalone}Check whether the address of the machine has changed, and read logs/alipay-jraft.log.{/}', zh: '{if cluster}确认多数成员在运行且彼此能访问 7848 端口。{/}{if standalone}请检查机器的地址是否变化，并查看 logs/alipay-jraft.log。{/}'}
@@ -254,7 +254,21 @@ patterns:
       - line: 'Allowed a JRaft request with missing or invalid server identity during a rolling upgrade'
   - id: protocol-raft.identity-checked
     says: {en: 'all members support it, so raft now checks the server identity of its peers', zh: '所有成员均已支持，Raft 开始校验对端的服务端身份'}
-    match: '^All Nacos servers support JRaft authentication; enforcement is enabled.*$'
+    match: '^(?:All Nacos servers support JRaft authentication; enforcement is enabled|Restored enforced JRaft authentication state).*$'
     source: {class: 'JRaftServer', versions: '>=3.2.4'}
     samples:
       - line: 'All Nacos servers support JRaft authentication; enforcement is enabled'
+      - line: 'Restored enforced JRaft authentication state from persistent marker'
+  - id: protocol-raft.identity-state-lost
+    says: {en: 'the file that says that raft checks the server identity could not be read or written', zh: '记录 Raft 已启用身份校验的文件无法读取或写入'}
+    match: '^(?:(?:Ignored invalid|Failed to read) JRaft authentication state file|Failed to persist JRaft authentication enforcement state).*$'
+    trouble:
+      severity: warning
+      title: {en: '{node} cannot keep the state of its raft identity check', zh: '{node} 无法保存 Raft 身份校验的状态'}
+      cause: {en: 'data/jraft-auth-enforced.state is damaged, or cannot be written. After a start, raft accepts any peer until all members have reported.', zh: 'data/jraft-auth-enforced.state 已损坏或无法写入。启动后，在所有成员完成上报之前，Raft 会接受任何对端。'}
+      remedy: {en: 'Check the free space and the owner of the directory data on {node}.', zh: '请检查 {node} 上 data 目录的剩余空间和属主。'}
+    source: {class: 'JRaftAuthUpgradeCoordinator', versions: '>=3.2.4', basis: source}
+    samples:
+      - line: 'Failed to persist JRaft authentication enforcement state; will retry'
+      - line: 'Ignored invalid JRaft authentication state file at /home/nacos/data/jraft-auth-enforced.state'
+      - line: 'Failed to read JRaft authentication state file at /home/nacos/data/jraft-auth-enforced.state'

@@ -1065,3 +1065,18 @@ patterns:
     source: {class: 'ServiceStatusSynchronizer', versions: '<=2.1.2'}
     samples:
       - line: '[STATUS-SYNCHRONIZE] sync service status from: 10.0.0.2:8848, service: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc'
+  - id: naming-server.udp-push-removed
+    says: {en: 'a 1.x consumer asked for pushes, which this release no longer sends', zh: '1.x 消费者请求推送，但该版本已不再发送'}
+    level: WARN
+    match: '^\[DEPRECATED\] UDP push has been removed in Nacos .*? Subscriber: (?<ip>[^\s:]++)\S*+$'
+    trouble:
+      severity: notice
+      topics: [nacos]
+      about: ip
+      title: {en: 'the consumer {ip} gets no pushes, and learns of changes only by polling', zh: '消费者 {ip} 收不到推送，只能通过轮询得知变更'}
+      cause: {en: 'It is a 1.x client, and UDP pushes are gone from 3.2 on. So it can call a removed instance for 10 s.', zh: '它是 1.x 客户端，而 3.2 起已没有 UDP 推送，因此它可能在 10 秒内继续调用已移除的实例。'}
+      remedy: {en: 'Upgrade the client on {ip} to 2.x or later. Until then, wait 10 s longer between an offline and the stop.', zh: '请把 {ip} 上的客户端升级到 2.x 或更高版本。在此之前，下线后请多等 10 秒再停止实例。'}
+    source: {class: 'InstanceOperatorClientImpl', versions: '>=3.2.0', basis: source}
+    samples:
+      - line: '[DEPRECATED] UDP push has been removed in Nacos 3.2.0. Client Nacos-Java-Client:v1.4.6 is using legacy HTTP API for subscription which will not receive push notifications. Please upgrade to Nacos 2.x client with gRPC support. Subscriber: 10.0.3.7:50112'
+        fields: {ip: '10.0.3.7'}

@@ -890,6 +890,24 @@ patterns:
     source: {class: 'HealthControllerV2', versions: '2.0.4–2.5.1'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "PUT /nacos/v2/ns/health/instance HTTP/1.1" 200 75 6 Nacos-Java-Client:v2.0.4 -'
+  - id: access.v3.agent-register
+    says: {en: 'an agent registers its endpoints', zh: 'Agent 注册其端点'}
+    request: 'POST /v3/client/ai/agents/endpoints'
+    source: {class: 'HttpConnectionBasedClientManager', versions: '>=3.3.0', basis: source}
+    samples:
+      - line: '10.0.9.9 - - [05/Jan/2027:10:00:00 +0800] "POST /nacos/v3/client/ai/agents/endpoints HTTP/1.1" 200 42 3000 Nacos-Java-Client:v3.3.0 -'
+  - id: access.v3.agent-beat
+    says: {en: 'an agent sends a heartbeat for its endpoints', zh: 'Agent 为其端点发送心跳'}
+    request: 'PUT /v3/client/ai/agents/endpoints/heartbeat'
+    source: {class: 'HttpConnectionBasedClientManager', versions: '>=3.3.0', basis: source}
+    samples:
+      - line: '10.0.9.9 - - [05/Jan/2027:10:00:00 +0800] "PUT /nacos/v3/client/ai/agents/endpoints/heartbeat HTTP/1.1" 200 42 3000 Nacos-Java-Client:v3.3.0 -'
+  - id: access.v3.agent-deregister
+    says: {en: 'an agent deregisters its endpoints', zh: 'Agent 注销其端点'}
+    request: 'DELETE /v3/client/ai/agents/endpoints'
+    source: {class: 'HttpConnectionBasedClientManager', versions: '>=3.3.0', basis: source}
+    samples:
+      - line: '10.0.9.9 - - [05/Jan/2027:10:00:00 +0800] "DELETE /nacos/v3/client/ai/agents/endpoints?agentName=booking HTTP/1.1" 200 42 3000 Nacos-Java-Client:v3.3.0 -'
   - id: access.v3.ai
     says: {en: 'the registry of AI services', zh: 'AI 服务注册'}
     request: '* /v3/admin/ai/*'

@@ -212,7 +212,7 @@ patterns:
       - line: 'Started application in 0.3 seconds (process running for 61.2)'
         fields: {ms: '0', totalMs: '61'}
   - id: nacos.tomcat
-    says: {en: 'the HTTP port', zh: 'HTTP 端口'}
+    says: {en: 'the server sets up its HTTP port', zh: '服务端正在启用 HTTP 端口'}
     level: INFO
     log: [nacos, start-out]
     match: '^Tomcat (?:initialized with|started on) port(?:\(s\):)? \d+ \(http\).*$'
@@ -312,7 +312,7 @@ patterns:
     says: {en: 'part of a start, or a regular task', zh: '启动过程，或定期任务'}
     level: INFO
     log: [nacos, start-out]
-    match: '^(?:\[MapperManager\] |\[AbilityControlManager\] |\[migrate\] (?!config_info|namespace )|\[capacityManagement\] |clearConfigHistory|HikariPool-\d+ - (?!Shutdown)(?!Failed to validate)(?!Connection \S+ marked as broken)(?!Thread starvation)(?!Retrograde clock)|Registered driver with |Initializing (?:ProtocolHandler|Spring|Servlet|ExecutorService)|Initialize|Ready to |Starting (?:service \[|Servlet engine|ProtocolHandler)|Root WebApplicationContext|Completed initialization|No active profile|No TaskScheduler|Reflections took|Exposing \d+ endpoint|Adding welcome page|Failed to find a usable hardware address|Load (?:com\.alibaba|Nacos package)|Skip @SpringBootApplication|use Distributed|Will (?:not )?secure |WILL (?:NOT )?secure |Creating |You are asking Spring Security|Global AuthenticationManager|Bean ''|Using InfluxDB|publishing metrics|Spring Environment''s active profiles|Cache(?:dMcp|d Mcp| sync)|ConfigQueryHandlerChain|Not found ServerIdentityChecker|Obtaining singleton bean|given scan urls|Property ''userDn'' not set).*$'
+    match: '^(?:\[MapperManager\] |\[AbilityControlManager\] |\[migrate\] (?!config_info|namespace )|\[capacityManagement\] |clearConfigHistory|HikariPool-\d+ - (?!Shutdown)(?!Failed to validate)(?!Connection \S+ marked as broken)(?!Thread starvation)(?!Retrograde clock)|Registered driver with |Initializing (?:ProtocolHandler|Spring|Servlet|ExecutorService)|Initialize|Ready to |Starting (?:service \[|Servlet engine|ProtocolHandler)|Root WebApplicationContext|Completed initialization|No active profile|No TaskScheduler|Reflections took|Exposing \d+ endpoint|Adding welcome page|Failed to find a usable hardware address|Load (?:com\.alibaba|Nacos package)|Skip @SpringBootApplication|use Distributed|Will (?:not )?secure |WILL (?:NOT )?secure |Creating (?!new channel to)|You are asking Spring Security|Global AuthenticationManager|Bean ''|Using InfluxDB|publishing metrics|Spring Environment''s active profiles|Cache(?:dMcp|d Mcp| sync)|ConfigQueryHandlerChain|Not found ServerIdentityChecker|Obtaining singleton bean|given scan urls|Property ''userDn'' not set).*$'
     source: {class: 'Spring, Nacos', versions: 'all'}
     samples:
       - line: 'clearConfigHistory start'

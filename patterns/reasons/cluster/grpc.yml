@@ -700,16 +700,16 @@ patterns:
   - id: reasons-network.peer-group-unknown
     before: [reasons-network.member-not-connected]
     says: {en: 'a node does not take part in a raft group yet', zh: '节点尚未加入 Raft 组'}
-    reason: '^.*Peer id not found: (?<peer>[^\s,]{1,128}), group: '
+    reason: '^.*Peer id not found: (?<peer>[^\s,]{1,128}), group: (?<raftGroup>\w{1,64})'
     trouble:
       severity: info
-      title: {en: '{peer} does not take part in a raft group yet', zh: '{peer} 尚未加入该 Raft 组'}
+      title: {en: '{peer} does not take part in the raft group {raftGroup} yet', zh: '{peer} 尚未加入 Raft 组 {raftGroup}'}
       cause: {en: 'It is still starting, or it came back with an address that the group does not know.', zh: '它仍在启动，或重启后的地址与组内记录不同。'}
       remedy: {en: 'Wait until it has started. If this continues, compare cluster.conf on all nodes: in containers use host names that do not change.', zh: '等待其启动完成。若持续出现，请核对所有节点的 cluster.conf；容器中应使用固定主机名。'}
     source: {class: 'JRaft', versions: '>=1.3.0', basis: log}
     samples:
       - line: 'RpcException: Peer id not found: 10.0.0.2:7848, group: naming_instance_metadata'
-        fields: {peer: '10.0.0.2:7848'}
+        fields: {peer: '10.0.0.2:7848', raftGroup: 'naming_instance_metadata'}
   - id: reasons-network.member-not-connected
     says: {en: 'there is no connection to that node yet', zh: '与该节点尚未建立连接'}
     reason: '^.*No rpc client related to member: '
@@ -820,3 +820,41 @@ patterns:
     source: {class: 'GrpcRequestAcceptor', versions: '>=2.0.0'}
     samples:
       - line: 'ErrCode:301, ErrMsg:Connection is unregistered.'
+  - id: reasons-network.raft-identity
+    says: {en: 'raft refused a request because the server identities of the nodes differ', zh: '各节点的服务端身份不一致，Raft 拒绝了请求'}
+    reason: '^.*UNAUTHENTICATED: .{0,60}server identity'
+    trouble:
+      severity: critical
+      title: {en: 'the server identities of the nodes differ', zh: '各节点的服务端身份不一致'}
+      cause: {en: 'The port is open: the other node answered. From 3.2.4 on, raft checks the identity even with logins off.', zh: '端口是通的，对方已有应答。3.2.4 起，即使未开启鉴权，Raft 也会校验服务端身份。'}
+      remedy: {en: 'Set the same {setting:auth.server.identity.key} and .value on all nodes, and restart those that you changed.', zh: '请在所有节点上设置相同的 {setting:auth.server.identity.key} 和 .value，并重启修改过的节点。'}
+    source: {class: 'NacosJRaftServerInterceptor', versions: '>=3.2.4', basis: source}
+    samples:
+      - line: 'io.grpc.StatusRuntimeException: UNAUTHENTICATED: Nacos server identity not matched'
+  - id: reasons-core-remote.member-too-old
+    before: [reasons-core-remote.member-request-unknown]
+    says: {en: 'a member runs an older release, which does not know the report over gRPC', zh: '某成员的版本较旧，不支持通过 gRPC 上报'}
+    reason: '^.*report new info to target node by grpc : (?<peer>[^\s,]{1,128}), .{0,200}RequestHandler Not Found'
+    trouble:
+      severity: notice
+      title: {en: 'that member runs an older release', zh: '该成员的版本较旧'}
+      cause: {en: 'Members before 2.2.1 do not know the report over gRPC. The node then reports over HTTP.', zh: '2.2.1 之前的成员不支持通过 gRPC 上报，本节点随后会改用 HTTP。'}
+      remedy: {en: 'That is normal in a rolling upgrade. Upgrade {peer} too.', zh: '滚动升级期间属于正常现象。请将 {peer} 也升级。'}
+    source: {class: 'ServerMemberManager', versions: '>=2.2.1', basis: thread}
+    samples:
+      - line: 'failed to report new info to target node by grpc : 10.0.0.3:8848, error : caused: RequestHandler Not Found;'
+        fields: {peer: '10.0.0.3:8848'}
+  - id: reasons-core-remote.member-request-unknown
+    before: [reasons-core-remote.no-handler]
+    says: {en: 'one member does not know a kind of request that another sends', zh: '某成员不支持另一成员发来的请求类型'}
+    reason: '^.*(?:(?:\[Cluster-|MemberReportRequest|DistroDataRequest|ClusterSyncRequest).{0,600}RequestHandler Not Found|No handler for request type : ?(?:MemberReport|DistroData|\w{1,40}ClusterSync)Request)'
+    trouble:
+      severity: warning
+      follows: [reasons-core-remote.member-too-old]
+      title: {en: 'one member does not know a kind of request that another sends', zh: '某成员不支持另一成员发来的请求类型'}
+      cause: {en: 'The members run different versions, as in a rolling upgrade, or different modules. No application is involved.', zh: '各成员的版本（如滚动升级期间）或启用的模块不同，与应用无关。'}
+      remedy: {en: 'Upgrade the older members, and start all with the same options.', zh: '请升级较旧的成员，并让所有成员使用相同的启动参数。'}
+    source: {class: 'GrpcRequestAcceptor', versions: '>=2.0.0', basis: thread}
+    samples:
+      - line: 'Send request fail, request = MemberReportRequest{headers={}, requestId=''null''}, retryTimes = 0, errorMessage = RequestHandler Not Found'
+      - line: '[grpc] No handler for request type : MemberReportRequest :'

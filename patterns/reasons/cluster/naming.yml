@@ -528,8 +528,8 @@ patterns:
     trouble:
       severity: notice
       topics: [nacos]
-      title: {en: 'a client confirmed a push after Nacos had stopped waiting', zh: '推送确认在 Nacos 放弃等待之后才到达'}
-      cause: {en: 'The client answered late. It does no harm.', zh: '客户端应答较晚，没有影响。'}
+      title: {en: 'a client confirmed a push for which Nacos no longer waited', zh: '客户端确认了 Nacos 已不再等待的推送'}
+      cause: {en: 'The client answered late, or twice. It does no harm.', zh: '客户端应答较晚或重复应答，没有影响。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
     source: {class: 'PushService', versions: 'all'}
     samples:

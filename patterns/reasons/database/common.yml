@@ -592,7 +592,7 @@ patterns:
   - id: reasons.database-unreachable
     before: [reasons.go-not-connected]
     says: {en: 'the database could not be reached', zh: '无法连接数据库'}
-    reason: '^.*(?:[Cc]ommunications link failure|Could not create connection to database server|Could not get JDBC Connection|Failed to obtain JDBC Connection|Connection is not available, request timed out after|CannotGetJdbcConnectionException\W{0,8}$|CommunicationsException\W{0,8}$|The last packet sent successfully\W{0,8}$|Connection is not available, request timed out\W{0,8}$)'
+    reason: '^.*(?:[Cc]ommunications link failure(?<!\(Communications link failure)|Could not create connection to database server|Could not get JDBC Connection|Failed to obtain JDBC Connection|Connection is not available, request timed out after|CannotGetJdbcConnectionException\W{0,8}$|CommunicationsException\W{0,8}$|The last packet sent successfully\W{0,8}$|Connection is not available, request timed out\W{0,8}$)'
     trouble:
       severity: critical
       topics: [database]
@@ -776,3 +776,16 @@ patterns:
     source: {class: 'JdbcTemplate', versions: 'all'}
     samples:
       - line: 'Caused by: java.lang.IllegalStateException: No DataSource set'
+  - id: reasons.database-check-failed
+    says: {en: 'a connection to the database did not pass its check', zh: '数据库连接未通过检查'}
+    reason: '^.*Failed to validate connection \S{1,200} \(Communications link failure'
+    trouble:
+      severity: warning
+      after: {count: 3, seconds: 30}
+      topics: [database]
+      title: {en: 'a connection to the database did not pass its check', zh: '数据库连接未通过检查'}
+      cause: {en: 'The database was slow or away, or this host had slept. The pool replaces the connection.', zh: '数据库较慢或不可用，或本机刚从休眠中恢复。连接池会更换该连接。'}
+      remedy: {en: 'If it repeats, check that the database runs and that {this-host} reaches it.', zh: '若反复出现，请确认数据库在运行，且{this-host}能访问它。'}
+    source: {class: 'HikariCP', versions: 'all', basis: log}
+    samples:
+      - line: 'HikariPool-1 - Failed to validate connection com.mysql.cj.jdbc.ConnectionImpl@1a2b3c (Communications link failure'

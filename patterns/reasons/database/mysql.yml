@@ -897,7 +897,7 @@ patterns:
   - id: reasons.database-slow
     before: [reasons.database-name]
     says: {en: 'the database did not answer within the socketTimeout', zh: '数据库未在 socketTimeout 内响应'}
-    reason: '^.*last packet successfully received from the server was (?:3|5|10),0\d\d milliseconds ago'
+    reason: '^.*last packet successfully received from the server was (?:3|5|10),0\d\d milliseconds ago(?!.*shorter maxLifetime)'
     trouble:
       severity: warning
       title: {en: 'the database did not answer within the socketTimeout', zh: '数据库未在 socketTimeout 内响应'}

@@ -172,8 +172,9 @@ package enum NodeCause: String, CaseIterable, Sendable {
     case .identity:
       Definition(
         kind: .misconfigured, place: .configuration,
-        evidence: [.isMissed: true, .isOfAll: true, .checksIdentity: true],
-        explains: [.lacksMajority], blocks: Blocked.peers, certainty: .likely)
+        evidence: [.checksIdentity: true],
+        explains: [.isMissed, .isOfAll, .lacksLeader, .lacksMajority], blocks: Blocked.peers,
+        certainty: .likely)
     case .outsideGroup:
       Definition(
         kind: .outsideRaft, place: .configuration,

@@ -98,6 +98,8 @@ package struct NodeProblem: Sendable {
   package var hasLeft = false
   /// True for maintenance that has gone as it should so far.
   package var isPlanned = false
+  /// True for the orderly restart of a standalone server, which is no part of the faults around it.
+  package var isRestartOfSingleServer = false
   /// True if a node that was down failed to start before it came up.
   package var hadFailed: Bool
   /// True if a node that is down has begun to start again.

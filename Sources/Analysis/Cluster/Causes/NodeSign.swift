@@ -40,7 +40,7 @@ package enum NodeSign: CaseIterable, IntegerKey, Sendable {
   case isOutsideGroup
   /// At least half of the addresses in its raft group belong to no member of the cluster.
   case hasLostAddresses
-  /// The nodes have just begun to check each other's server identity.
+  /// The nodes have just begun to check each other's server identity, or raft says that it differs.
   case checksIdentity
 
   // MARK: between nodes

@@ -185,6 +185,18 @@ extension ClusterHistory {
           }
         }
       }
+      // After a start, an instance that registers anew was not listed before that.
+      if holding.state == .unknown, range.lowerBound > .distantPast,
+        range.upperBound < .distantFuture,
+        case let next = life.stages[range.upperBound], next.kind == .registered,
+        next.since > range.lowerBound
+      {
+        track.change(from: range.lowerBound, to: range.upperBound) {
+          if $0.state == .online, $0.evidence.isEmpty {
+            $0.assume(.unknown, because: .logsMissing, since: $0.from)
+          }
+        }
+      }
       // The size of a list does not show health, so by the lists alone the instance would be online again.
       if holding.state == .unknown, holding.doubt == nil, range.lowerBound > .distantPast,
         !life.holdings[index][range.lowerBound - 1].isHealthy

@@ -1,9 +1,31 @@
 package import Primitives
 
-// Which nodes still run at the end of the logs, and when that end is.
+// Whether nodes run normally, which of them still run at the end of the logs, and when that end is.
 extension ClusterState {
   /// Nodes that shut down within this many ms of each other belong to one shutdown of the cluster.
   private static let oneShutdown = OwnDuration.seconds(30)
+  /// How long nodes and clients need to reconnect after a sleep, in ms.
+  private static let wakingMs = OwnDuration.minutes(1)
+
+  /// False while `node` starts, shuts down or wakes from a sleep.
+  ///
+  /// It then drops clients, misses peers and logs errors for reasons of its own, so every rule asks here first.
+  package func runsNormally(_ node: NodeID, at moment: Instant) -> Bool {
+    !nodes[Int(node.rawValue)].isStartingOrStopping(moment) && sleep(before: moment) == nil
+  }
+
+  /// The sleep from which the servers are waking at `moment`, if any.
+  ///
+  /// In a cluster, a short standstill of all nodes is a fault of their host instead.
+  package func sleep(before moment: Instant) -> Range<Instant>? {
+    let all = logBreaks.sleeps
+    let count = all.partitioningIndex { $0.upperBound > moment + Tolerance.sameMoment }
+    guard let last = all[..<count].last, moment - last.upperBound <= Self.wakingMs else {
+      return nil
+    }
+    let isLong = last.upperBound - last.lowerBound > IdlePeriods.minDurationMs
+    return isLong || isSingleServer ? last : nil
+  }
 
   /// The first line of a node's final shutdown; nil while it runs.
   package func lastStop(of node: NodeID) -> Citation? { nodes[Int(node.rawValue)].lastStop }
@@ -13,6 +35,11 @@ extension ClusterState {
 
   /// Whether no node that was read belongs to a cluster.
   package var isStandalone: Bool { primaryNodes.allSatisfy { standalone($0) != nil } }
+
+  /// True if nothing suggests other members; unlike `showsCluster`, it does not depend on which logs were read.
+  package var isSingleServer: Bool {
+    isStandalone || nodeCount == 1 && membership.maxMemberCount <= 1
+  }
 
   /// Whether the logs come from several members of a cluster, or list several.
   package var showsCluster: Bool {
@@ -24,7 +51,7 @@ extension ClusterState {
   }
 
   /// The periods so far in which no server logged anything although one has a timer that does, in time order.
-  package var sleeps: [Range<Instant>] { logBreaks.sleeps }
+  var sleeps: [Range<Instant>] { logBreaks.sleeps }
 
   /// One log line for each restart of a node.
   package func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }

@@ -8,16 +8,12 @@ package struct IdlePeriods: Sendable {
   ///
   /// Even unused servers log every few seconds (docs/contributing/nacos.md, Logs).
   package static let minDurationMs = OwnDuration.minutes(1)
-  /// How long nodes need to reconnect to each other after a sleep, in ms.
-  private static let reconnectMs = OwnDuration.minutes(1)
 
   private struct IdlePeriod: Sendable {
     /// Time of the last record before the period.
     var from: Instant
     /// The last moment without a record.
     var until: Instant
-    /// True if the nodes normally log continuously, so that the silence indicates a sleep.
-    var isSleep: Bool
   }
   /// The idle periods, oldest first.
   private var all: [IdlePeriod] = []
@@ -25,18 +21,12 @@ package struct IdlePeriods: Sendable {
   package init() {}
 
   /// Records that nothing was logged from `latest` to `moment`.
-  mutating func record(since latest: Instant, at moment: Instant, isSleep: Bool) {
+  mutating func record(since latest: Instant, at moment: Instant) {
     if let last = all.last, last.from == latest {
       all[all.count - 1].until = moment
     } else {
-      all.append(IdlePeriod(from: latest, until: moment, isSleep: isSleep))
+      all.append(IdlePeriod(from: latest, until: moment))
     }
-  }
-
-  /// Whether machines that slept woke shortly before `moment`.
-  func isWaking(at moment: Instant) -> Bool {
-    guard let last = all.last, last.isSleep else { return false }
-    return moment >= last.until && moment - last.until <= IdlePeriods.reconnectMs
   }
 
   /// Milliseconds between two moments, excluding idle periods.

@@ -52,7 +52,7 @@ package struct NodeHistory {
 
   /// True if the node was running, and far from a start or stop, which log errors of their own.
   package func isSettled(at moment: Instant) -> Bool {
-    if hasStopped(at: moment) || cluster.isStartingOrStopping(node, at: moment) { return false }
+    if hasStopped(at: moment) || !cluster.runsNormally(node, at: moment) { return false }
     return moment < state.unfinishedStart ?? .distantFuture
       && !state.failedStartStops.contains { abs($0.at - moment) <= Tolerance.longestStart }
   }

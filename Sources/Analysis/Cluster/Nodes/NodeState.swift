@@ -58,6 +58,8 @@ package final class NodeState {
   private var lingers = false
   /// The time at which the node's latest process started, according to its logs.
   package private(set) var processStart = Instant.distantPast
+  /// The first start line of each process, whether it came up or not.
+  package private(set) var processStarts: [Instant] = []
   /// The time at which the node last began a raft group; without that line, of its first pre-vote in term 0.
   package private(set) var raftStart: Instant?
   /// The time at which it first knew a leader after `raftStart`.
@@ -165,7 +167,10 @@ package final class NodeState {
   func begins(_ event: Event) -> Bool {
     guard NodeState.mayBegin(event) else { return false }
     let isNew = isOfNewProcess(event)
-    if isNew { (firstOfProcess, silenceBeforeProcess) = (event.at, silence(beforeStart: event)) }
+    if isNew {
+      (firstOfProcess, silenceBeforeProcess) = (event.at, silence(beforeStart: event))
+      processStarts.append(event.at)
+    }
     if event.kind == .version { versionLoggedAt = event.at }
     processStart = max(processStart, event.at)
     return isNew
@@ -527,7 +532,7 @@ package final class NodeState {
   /// True if the node is starting (until 30 s after the start line) or shutting down at `at`.
   ///
   /// Lines from these periods are noise (docs/contributing/nacos.md, Logs).
-  package func isStartingOrStopping(_ at: Instant) -> Bool {
+  func isStartingOrStopping(_ at: Instant) -> Bool {
     if let firstStart, at <= firstStart.upperBound { return true }
     if isComingUp(at) { return true }
     // Only the nearest line of each kind counts, and that is nearly always the last one.

@@ -53,7 +53,7 @@ extension ClusterState {
       inferMembers(healthy.union(known), of: node, at: event.at)
     }
     let (state, since) = (state(of: node), event.at - tolerance(at: event.at).oneFault)
-    guard !coverage.has(.nacosCluster, on: node), !state.isStartingOrStopping(event.at),
+    guard !coverage.has(.nacosCluster, on: node), runsNormally(node, at: event.at),
       coverage.has(state.hasV2Core ? .namingDistro : .protocolDistro, on: node),
       quietDrops.lastDoubts[node] ?? .distantPast < since,
       !failingDirections(in: since...event.at).contains(where: { $0.from == node })

@@ -58,9 +58,11 @@ package struct GarbageCollection: Sendable {
 
   /// True for a full collection that found little to free.
   package var leavesHeapFull: Bool {
-    pause.isFull && pause.capacityKB > 0
-      && pause.usedAfterKB * 100 >= pause.capacityKB * Self.fullPercent
-      || pause.oldPercent >= Self.oldFullPercent
+    guard pause.isFull, !pause.canGrow else { return false }
+    let usedPercent = pause.capacityKB > 0 ? pause.usedAfterKB * 100 / pause.capacityKB : 0
+    // An old generation that is full at far less than its half of the heap is still growing.
+    let isOldFull = pause.oldPercent >= Self.oldFullPercent && 2 * usedPercent >= Self.fullPercent
+    return usedPercent >= Self.fullPercent || isOldFull
   }
 
   /// Whether the collector waited; with a core for itself its threads use the real time, less a tenth for rounding and I/O.

@@ -60,7 +60,7 @@ package final class NodeObservations {
       return timers[Int(event.node.rawValue)].latest = nil
     }
     let isExcused =
-      cluster.isStartingOrStopping(event.node, at: event.at)
+      !cluster.runsNormally(event.node, at: event.at)
       || cluster.state(of: event.node).isWarmingUp(at: event.at)
     let stall =
       event.log == .config

@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 // Feeds the registration log.
 extension ClusterState {
@@ -81,7 +81,7 @@ extension ClusterState {
     return isUneven || mayMalfunction ? Int(now.milliseconds / NacosTiming.distroVerify) : 0
   }
 
-  func lastBeat(of instance: InstanceID, until end: Instant = .distantFuture) -> Instant? {
+  package func lastBeat(of instance: InstanceID, until end: Instant = .distantFuture) -> Instant? {
     var last: Instant?
     eachBeat(of: instance, from: now - Self.beatMemory, to: min(end, now), onlyLast: true) {
       _, _, at in

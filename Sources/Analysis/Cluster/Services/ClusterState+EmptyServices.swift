@@ -53,6 +53,12 @@ extension ClusterState {
     ServiceHistory(linesOf: service, until: now, self).isOffered
   }
 
+  /// The time at which some node first added an instance of the service after a recent moment.
+  package func firstAddition(to service: ServiceID, after moment: Instant) -> Instant? {
+    (viewsOfService[service] ?? []).flatMap { views.latestObservations(of: Int($0)) }
+      .filter { ($0.kind == .add || $0.kind == .datumAdded) && $0.at > moment }.map(\.at).min()
+  }
+
   /// The addresses of the 1.x instances that any node holds at the end of the logs.
   /// - Complexity: a replay of each service
   package func offeredAddresses() -> Set<AddressID> {
@@ -70,9 +76,6 @@ extension ClusterState {
     }.min { $0.rawValue < $1.rawValue }
   }
 
-  /// A counter that increases with every logged change or push of the service, so that callers can skip unchanged
-  /// services.
-  package func changes(of service: ServiceID) -> Int {
-    (viewsOfService[service] ?? []).reduce(0) { $0 &+ views.newestRow(Int($1)) }
-  }
+  /// The services with a logged change or push since the last call, which is why only one rule may ask.
+  package func takeChangedServices() -> Set<ServiceID> { views.takeChangedServices() }
 }

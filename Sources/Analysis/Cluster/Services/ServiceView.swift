@@ -142,6 +142,7 @@ extension ServiceViews {
     var rebuilt: UInt32 = 0
     var marks: UInt8 = 0
     var hasChanged = false
+    var isInChangedViews = false
     /// True if any line named a publisher, which pushed lists do not.
     var namesClients = false
     /// True if the latest observation is a pushed list.

@@ -26,6 +26,8 @@ package struct ServiceViews {
   private var foldedAt = ContiguousArray(repeating: Instant.distantPast, count: parts)
   /// A summary of each view's latest observations.
   private var newest: ContiguousArray<ViewSummary> = []
+  /// The views with observations since `takeChangedServices` was last called.
+  private var changedViews: [Int] = []
   /// Older observations of views whose service has open operations, by view, oldest first.
   private var held: [[ServiceObservation]] = []
   /// The time before which none of a view's held observations can be folded; the distant future if it has none.
@@ -74,6 +76,12 @@ package struct ServiceViews {
     unsafe newest.withUnsafeBufferPointer { unsafe Prefetch.read(view, of: $0) }
   }
 
+  mutating func takeChangedServices() -> Set<ServiceID> {
+    defer { changedViews.removeAll(keepingCapacity: true) }
+    for view in changedViews { newest[view].isInChangedViews = false }
+    return Set(changedViews.map { views[$0].service })
+  }
+
   /// Number of retained observations.
   package var observationCount: Int {
     var count = held.reduce(0) { $0 + $1.count }
@@ -99,6 +107,10 @@ package struct ServiceViews {
     rows[part].append(
       PackedObservation(&event, kind, lag: lag, marks: marks, view: view, back: back))
     newest[view].row = number + 1
+    if !newest[view].isInChangedViews {
+      newest[view].isInChangedViews = true
+      changedViews.append(view)
+    }
     newest[view].endsInList = kind == .push
     switch kind {
     case .push:

@@ -44,8 +44,15 @@ package struct CollectorLogParser: Sendable {
 
   private static let collectorName = LineExpression(
     known: #".*?(?:\[(ParNew|CMS)|\((G1) |\[(PS)YoungGen)"#)
+  /// The limit of the heap, with which a log begins up to Java 8 and from Java 15 on.
+  private static let heapLimit = LineExpression(
+    known: #".*?(?:-XX:MaxHeapSize=|Heap Max Capacity: )(\d{1,15})([KMG ])"#)
 
   private var collector: CollectorPause.Collector?
+  /// The latest pause, and the size of the heap at the pause before it and at itself.
+  private var sizes: (line: RecordRef?, earlierKB: Int64, ownKB: Int64) = (nil, 0, 0)
+  /// The limit of the heap; 0 if the log does not state it.
+  private var maxHeapKB: Int64 = 0
   /// The longest allocation stall since the last collection, in ms.
   private var stallMs: Int64 = 0
   /// The pause whose further lines are awaited.
@@ -73,6 +80,8 @@ package struct CollectorLogParser: Sendable {
         if mayMatter(text.extracting(start..<end)), var pause = read(batch.buffer[start..<end], ref)
         {
           pause.collector = collector
+          // The capacity leaves out one survivor space, which is at most a sixth of the heap.
+          pause.canGrow = 5 * pause.capacityKB < 4 * maxHeapKB || hasGrown(pause)
           if found.last?.line == pause.line { found.removeLast() }
           found.append(pause)
         }
@@ -82,6 +91,12 @@ package struct CollectorLogParser: Sendable {
     return found
   }
 
+  /// True if the heap is larger by over a tenth than at the pause before; a pause may be read more than once.
+  private mutating func hasGrown(_ pause: CollectorPause) -> Bool {
+    if pause.line != sizes.line { sizes = (pause.line, sizes.ownKB, pause.capacityKB) }
+    return sizes.earlierKB > 0 && 10 * pause.capacityKB > 11 * sizes.earlierKB
+  }
+
   /// Skips the lines about phases and regions, which are nine in ten.
   private func mayMatter(_ line: Span<UInt8>) -> Bool {
     guard !line.isEmpty else { return false }
@@ -89,11 +104,16 @@ package struct CollectorLogParser: Sendable {
       return ByteSearch.find(") Pause ", in: line) != nil
         || ByteSearch.find(") User=", in: line) != nil
         || ByteSearch.find("Allocation Stall", in: line) != nil
+        || ByteSearch.find("Heap Max Capacity", in: line) != nil
     }
-    return line[0].isDigit || ByteSearch.find(" secs]", in: line) != nil
+    return line[0].isDigit || line[0] == UInt8(ascii: "C")
+      || ByteSearch.find(" secs]", in: line) != nil
   }
 
   private mutating func read(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
+    if case let limit = Self.heapLimit.captures(in: line), limit.count == 2 {
+      maxHeapKB = CollectorPause.kilobytes(limit[0], unit: limit[1])
+    }
     if let name = Self.collectorName.captures(in: line).first {
       collector = name == "G1" ? .g1 : name == "PS" ? .parallel : .cms
     }
@@ -188,10 +208,12 @@ extension CollectorPause {
   /// Sets the sizes from three pairs of a number and a unit; does nothing without them.
   fileprivate mutating func setHeap(_ fields: [String]) {
     guard fields.count == 6 else { return }
-    func kilobytes(_ index: Int) -> Int64 {
-      let unit: Int64 = fields[index + 1] == "G" ? 1 << 20 : fields[index + 1] == "M" ? 1 << 10 : 1
-      return (Int64(fields[index]) ?? 0) * unit
-    }
-    (usedBeforeKB, usedAfterKB, capacityKB) = (kilobytes(0), kilobytes(2), kilobytes(4))
+    let sizes = [0, 2, 4].map { Self.kilobytes(fields[$0], unit: fields[$0 + 1]) }
+    (usedBeforeKB, usedAfterKB, capacityKB) = (sizes[0], sizes[1], sizes[2])
+  }
+
+  /// Converts a size; one without K, M or G is in bytes.
+  fileprivate static func kilobytes(_ number: String, unit: String) -> Int64 {
+    (Int64(number) ?? 0) << (["K": 0, "M": 10, "G": 20][unit] ?? -10)
   }
 }

@@ -21,6 +21,8 @@ package struct CollectorPause: Sendable, Equatable {
   package var capacityKB: Int64 = 0
   /// The used part of the old generation afterwards, in percent; 0 unless the collector gives it a fixed size.
   package var oldPercent: Int64 = 0
+  /// True if the JVM's options allow a much larger heap than `capacityKB`, or the heap has just grown.
+  package var canGrow = false
   /// The line that identifies the pause, and the hash of its text.
   package var line: RecordRef
   package var digest: UInt64 = 0

@@ -137,7 +137,8 @@ extension EventExtractor {
     tally.beats &+= 1
     let status = found.requests[place].status
     if status > 400,
-      status == 401 || status == 403 || VersionFact.isGone(status) && !flags.contains(.v3)
+      status == 401 || status == 403 || status == 503
+        || VersionFact.isGone(status) && !flags.contains(.v3)
     {
       emitRefused(
         instance, flags, record, took: found.requests[place].durationMs, in: buffer, names: names,

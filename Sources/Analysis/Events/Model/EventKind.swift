@@ -22,7 +22,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case update
   /// A heartbeat, which is stored in `HeartbeatTable` and never enters the merged timeline.
   case beat
-  /// A heartbeat rejected with 401 or 403, or because its v1 or v2 API is gone.
+  /// A heartbeat rejected with 401, 403 or 503, or because its v1 or v2 API is gone.
   ///
   /// Unlike other heartbeats, it also enters the merged timeline. Fields: service, instance.
   case beatRefused = "beat-refused"
@@ -327,6 +327,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: a = the pattern's index.
   case reached
+  /// An application closes one of its Nacos clients.
+  case clientClosed = "client-closed"
   /// An application's call to another one got no answer; one call may write several such records.
   ///
   /// Fields: name = the service as logged and peer = the `ip:port`, as far as named; `callClient` and `callFailure`.

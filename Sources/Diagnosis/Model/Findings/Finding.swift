@@ -36,6 +36,8 @@ extension Facts {
     package var lost: InputText?
     /// The IP that a `push-failed` finding could not reach.
     package var subscriber: InputText?
+    /// The IP whose instances left together.
+    package var lostHost: InputText?
     /// The details of a `failed-calls` finding.
     @Boxed package var calls: FailedCalls?
     /// The request that the advice asks for.

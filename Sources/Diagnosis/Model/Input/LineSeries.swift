@@ -18,6 +18,8 @@ package struct LineSeries: Sendable {
   package let pattern: PatternDefinition
   package let consequence: Consequence?
   package var values = LineValues()
+  /// Why the lines say that something failed.
+  package var reason: Bilingual?
   package var lineCount = 0
   /// In order; lines of the same moment count once.
   package private(set) var times: [Int64] = []
@@ -68,7 +70,23 @@ package struct LineSeries: Sendable {
   package var oldBeatAgeMs: Int64? { beatAgeMs.flatMap { $0 > CivilCalendar.hour ? $0 : nil } }
 
   /// True if the lines give an instance or a list its state; the state of a removed instance explains nothing.
-  package var showsStates: Bool { ![.expiry, .removal].contains(effect) }
+  package var showsStates: Bool { !endsInstance }
+
+  package var endsInstance: Bool { [.expiry, .loss, .removal].contains(effect) }
+
+  /// True for connections that end at equal gaps, which no single error shows.
+  package var isRegularLoss: Bool {
+    if case .regular = rhythm { effect == .loss && goesOn } else { false }
+  }
+
+  /// The instance's own timeout in ms, if it ends before the next usual heartbeat.
+  package var shortTimeoutMs: Int64? {
+    values.timeoutMs.flatMap { $0 <= NacosTiming.beatInterval ? $0 : nil }
+  }
+
+  package var hasTimedOut: Bool {
+    values[.exception].contains { ErrorHeuristics.Family(of: $0) == .slow }
+  }
 
   /// True for a request in a namespace, group or cluster that callers do not use unless they are told to.
   package var isRequestOutsideDefaults: Bool {
@@ -81,7 +99,8 @@ package struct LineSeries: Sendable {
     guard let shortest = gaps.first, let longest = gaps.last else {
       return times.isEmpty ? .untimed : .once
     }
-    guard gaps.count > 1, longest - shortest <= Tolerance.sameMoment else {
+    // A reconnect or a retry takes its time, which long gaps hide.
+    guard gaps.count > 1, longest - shortest <= max(Tolerance.sameMoment, longest / 20) else {
       return .irregular(longestMs: longest)
     }
     return .regular(intervalMs: gaps[gaps.count / 2])

@@ -7,15 +7,27 @@ extension NacosBug {
   var caveats: [Message] { remains.map { [$0.message] } ?? [] }
 }
 
+extension ServerVersion {
+  /// A sentence for each thing that stops working with an upgrade to this release.
+  fileprivate func warnings(forUpgradeFrom old: ServerVersion) -> [Message] {
+    let all: [(VersionFact, WordingBug)] = [
+      (.legacyAPIsGone, .losesOldClients), (.loginRequired, .needsLogins),
+      (.newRuntime, .needsNewRuntime),
+    ]
+    return all.filter { has($0.0) && !old.has($0.0) }.map(\.1.message)
+  }
+}
+
 extension MemberRisk {
-  /// A sentence for each bug that the advised release still has.
-  var remainingBugs: [Message] {
-    guard let fixedRelease else { return [] }
-    return bugs.filter { $0.affects(fixedRelease) }.compactMap { bug in
-      bug.upgrade(from: fixedRelease).map {
-        WordingBug.fixedOnlyIn(issue: bug.number, release: $0.text).message
+  /// What the advised upgrade breaks, and each bug that it leaves.
+  var caveats: [Message] {
+    guard let fixedRelease, let version = ServerVersion(detail) else { return [] }
+    return fixedRelease.warnings(forUpgradeFrom: version)
+      + bugs.filter { $0.affects(fixedRelease) }.compactMap { bug in
+        bug.upgrade(from: fixedRelease).map {
+          WordingBug.fixedOnlyIn(issue: bug.number, release: $0.text).message
+        }
       }
-    }
   }
 }
 
@@ -56,7 +68,8 @@ extension KnownBug {
 
   /// The advice to upgrade; nil if the release is unknown or none has the fix.
   var prevention: Message? {
-    guard let release = version.flatMap(bug.upgrade) else { return nil }
-    return WordingBug.upgrade(release: release.text, step: bug.workaround).message
+    guard let version, let release = bug.upgrade(from: version) else { return nil }
+    let advice = WordingBug.upgrade(release: release.text, step: bug.workaround).message
+    return ([advice] + release.warnings(forUpgradeFrom: version)).paragraph
   }
 }

@@ -146,7 +146,9 @@ struct NodeProblemWording {
     case .slow where problem.longestStallMs == 0: problem.longest > 0 ? .slowAndFelt : .slow
     case .slow where isAmbiguous: problem.lacksEarlierCollections ? .cpuOrEarlierHeap : .cpuOrHeap
     case .misconfigured where isFromAnswers: .memberListsDiffer
-    case .misconfigured: problem.cause == .identity ? .identity : .misconfigured
+    case .misconfigured where problem.cause == .identity:
+      problem.signs[.isOfAll] == true ? .identity : .identityRefused
+    case .misconfigured: .misconfigured
     case .portClosed where isFromAnswers: .raftBehind
     case .portClosed where isAmbiguous: .raftPortOrCut
     case .portClosed where !problem.reporter.isNone: .portUnanswered
