@@ -226,6 +226,9 @@ patterns:
         fields: {peer: '10.77.0.1:7848'}
       - line: 'Node <naming_instance_metadata/10.77.0.2:7848> PreVote to 10.77.0.3:7848 error: Status[EINTERNAL<1004>: RPC exception:DEADLINE_EXCEEDED: deadline exceeded after 4.999898170s. [remote_addr=10.77.0.3/10.77.0.3:7848]].'
         fields: {peer: '10.77.0.3:7848'}
+    refuses:
+      - 'Node <nacos_config/10.0.0.2:7848> PreVote to 10.0.0.3:7848 error: Status[EINTERNAL<1004>: RPC exception:UNAUTHENTICATED: Nacos server identity not matched].'
+      - 'Node <plugin_state/10.0.0.2:7848> PreVote to 10.0.0.3:7848 error: Status[ENOENT<1012>: Peer id not found: 10.0.0.3:7848, group: plugin_state].'
   - id: alipay-jraft.vote-rejected
     says: {en: 'another node was reached, and rejected the request for its vote', zh: '已连上其它节点，但对方拒绝了投票请求'}
     level: WARN

@@ -858,3 +858,8 @@ patterns:
     samples:
       - line: 'Send request fail, request = MemberReportRequest{headers={}, requestId=''null''}, retryTimes = 0, errorMessage = RequestHandler Not Found'
       - line: '[grpc] No handler for request type : MemberReportRequest :'
+      - line: '[Cluster-10.0.0.3:8848] Send request fail, request = ServerLoaderInfoRequest, retryTimes = 0, errorMessage = RequestHandler Not Found'
+      - line: 'Send request fail, request = DistroDataRequest, retryTimes = 0, errorMessage = RequestHandler Not Found'
+      - line: 'Send request fail, request = ConfigChangeClusterSyncRequest, retryTimes = 0, errorMessage = RequestHandler Not Found'
+      - line: '[grpc] No handler for request type : DistroDataRequest :'
+      - line: '[grpc] No handler for request type : ConfigChangeClusterSyncRequest :'
