@@ -133,11 +133,28 @@ let package = Package(
         "Outputs", "Export",
       ] + wording),
     module("Arguments", ["Primitives"]),
+
+    // The world outside the analysis: this process, other machines, and logs that are still growing.
+    module("Console", ["Primitives", "Input", "Arguments"] + wording),
+    module(
+      "Remote", ["Primitives", "Input", "Analysis", "Arguments", "Outputs", "Console"] + wording),
+    module(
+      "NacosAPI",
+      [
+        "Primitives", "Input", "Analysis", "Detectors", "JSON", "Outputs", "Alerts", "Pipeline",
+        "Arguments", "Console", "Remote",
+      ] + wording),
+    module(
+      "Following",
+      [
+        "Primitives", "Input", "Analysis", "Outputs", "Alerts", "Pipeline", "Arguments", "Console",
+        "Remote", "NacosAPI",
+      ] + wording),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
         "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export",
-        "Alerts", "Pipeline", "Arguments",
+        "Alerts", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
       ] + wording,
       swiftSettings: releaseSettings(unprofiledFlags),
       linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
@@ -187,13 +204,15 @@ let package = Package(
       "ArgumentsTests",
       [
         "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Outputs",
-        "Export", "Pipeline", "Arguments", "nacoscope",
+        "Export", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
+        "nacoscope",
       ] + wording),
     tests(
       "NacoscopeTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "JSON",
-        "Outputs", "Export", "Pipeline", "Arguments", "nacoscope",
+        "Outputs", "Export", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
+        "nacoscope",
       ] + wording),
   ]
 )

@@ -9,7 +9,6 @@ RunWords:
   unknownSubject:
     en: 'nothing is named ''{about}'': no file or directory, and no instance, finding or operation in the selected input'
     zh: '找不到 ''{about}''：没有该文件或目录，所选输入中也没有与它有关的实例、发现或操作'
-  similarNames: {en: 'Similar names: {names.en}', zh: '相近的名称：{names.zh}'}
   maybeServer: {en: 'To ask a running server, write nacos://HOST', zh: '如需询问运行中的服务端，请写 nacos://HOST'}
   findSubject:
     en: 'No report was written. ''nacoscope status SOURCE --all'' lists the instances; ''nacoscope trace SOURCE WHAT'' searches all log lines.'
@@ -23,7 +22,6 @@ RunWords:
     en: '{node} error {pattern} ×{records}: {disposition}, by rule {rule}'
     zh: '{node} 错误 {pattern} ×{records}：{disposition}，依据规则 {rule}'
   notRead: {en: 'not read: {file}, {code}, {bytes} bytes', zh: '未读取：{file}：{reason}'}
-  stdoutFailed: {en: 'stdout cannot be written: {reason}', zh: '无法写入标准输出：{reason}'}
   stoppedEarly: {en: 'stopped before all logs were read, so no report was written', zh: '在读完已有日志之前被停止：未写出报告'}
   noEvent: {en: 'no event matches ''{words}''', zh: '没有符合 ''{words}'' 的事件'}
   routine:
@@ -47,37 +45,7 @@ RunWords:
   newerReport: {en: 'was written by a newer release ({schema}); use that release to read it', zh: '由更新的版本生成（{schema}）：请用该版本读取'}
   noReport: {en: 'is not a report{what}; make one with -o report.json or --format json', zh: '不是报告{what}；请用 -o report.json 生成报告'}
   ofFile: {en: '''{path}'' {reason.en}', zh: '''{path}'' {reason.zh}'}
-  restartForAlertmanager:
-    en: '--alert: restart nacoscope to change a receiver to or from Alertmanager'
-    zh: '--alert：接收方改为 Alertmanager 或不再是 Alertmanager 时，需要重新启动'
-  noCurl: {en: '--alert: web addresses need curl, which is not in PATH; install it', zh: '--alert：发送到网址需要 curl，而 PATH 中没有：请先安装'}
-  alertIsFile: {en: '--alert: the value {reason.en}; for a file, write @FILE', zh: '--alert：所给内容{reason.zh}；文件请写成 @FILE'}
-  noReceiver:
-    en: '--alert: the value {reason.en}; or give exec:COMMAND or @FILE'
-    zh: '--alert：所给内容{reason.zh}；也可以写 exec:COMMAND 或 @FILE'
-  alertsLost: {en: 'queued alerts are lost', zh: '等待发送的告警已丢失'}
-  waiting: {en: 'watching for logs', zh: '正在等待日志'}
-  watchingOne: {en: 'watching 1 node', zh: '正在跟踪 1 个节点'}
-  watching: {en: 'watching {count} nodes', zh: '正在跟踪 {count} 个节点'}
-  stoppable: {en: '{activity.en}; press Ctrl-C to stop', zh: '{activity.zh}；按 Ctrl-C 结束'}
-  date: {en: 'date: {date}', zh: '日期：{date}'}
-  readUpTo: {en: '{node}: read up to {time}', zh: '{node}：已读到 {time}'}
-  waitsForPath: {en: '{problem.en}; waiting for it', zh: '{problem.zh}；继续等待'}
-  waitsLonger:
-    en: 'log lines often arrive late, so findings now wait {seconds} s for them (--wait)'
-    zh: '日志行多次迟到：从现在起等待 {seconds} 秒再下结论（--wait）'
-  problemsOver:
-    en: "Problems in the existing logs that are over: {counts.en}. Open and new problems follow.\n"
-    zh: "此前的日志中已结束的问题：{counts.zh}；以下只报告仍在持续的和新出现的。\n"
   shortRetention: {en: '--retention must be at least 1h', zh: '--retention 至少为 1h'}
-  noStateDirectory: {en: '--state: {directory} cannot be created or is not a directory', zh: '--state：{directory} 无法创建，或不是目录'}
-  stateInUse:
-    en: '--state: another nacoscope is using {directory}; give each cluster its own directory'
-    zh: '--state：另一个 nacoscope 正在使用 {directory}：请为每个集群指定单独的目录'
-  findingsRepeated: {en: 'earlier findings may be reported again', zh: '此前报告过的内容可能再次报告'}
-  stateMoved: {en: '{reason.en}; it is now {place}, and {loss.en}', zh: '{reason.zh}；已改名为 {place}；{loss.zh}'}
-  stateUnused: {en: '{reason.en};  {loss.en}', zh: '{reason.zh}；{loss.zh}'}
-  at: {en: '{place}: {reason.en}', zh: '{place}：{reason.zh}'}
   both: {en: '{first.en}; {second.en}', zh: '{first.zh}；{second.zh}'}
   patternsReloaded: {en: 'the patterns were read again', zh: '已重新读取模式文件'}
   oldPatterns: {en: 'the old patterns stay in use', zh: '继续使用原来的模式'}
@@ -90,114 +58,20 @@ RunWords:
   noDates:
     en: 'the logs have no dates, so the time needs one: write ''2026-05-20 21:24'''
     zh: '日志中没有日期，时间需要写明日期：''2026-05-20 21:24'''
-  error: {en: 'error: {message.en}', zh: '错误：{message.zh}'}
-  wrote: {en: "wrote {name} ({size})\n", zh: "已写入 {name}（{size}）\n"}
-  unreadable: {en: '''{path}'' cannot be read: {reason}', zh: '''{path}'' 无法读取：{reason}'}
   bytesRead: {en: '{size} read', zh: '已读 {size}'}
   share: {en: ', {percent} %', zh: '，{percent} %'}
   secondsLeft: {en: ', about {count} s left', zh: '，约剩 {count} 秒'}
   minutesLeft: {en: ', about {count} min left', zh: '，约剩 {count} 分钟'}
   cannotRead: {en: 'cannot be read', zh: '无法读取'}
-
-# Sources by address, and `collect`.
-FetchWords:
-  noAddress:
-    en: '''{address}'' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER'
-    zh: '''{address}'' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER'
-  notConnected: {en: 'not connected since {time}', zh: '自 {time} 起未连接'}
-  notConnectedBecause: {en: 'not connected since {time} ({reason})', zh: '自 {time} 起未连接（{reason}）'}
-  wrongPath:
-    en: 'reachable, but the log path cannot be read ({reason}); check the path in {address} and its permissions'
-    zh: '可以连接，但无法读取日志路径（{reason}）；请检查 {address} 中的路径及其权限'
-  awaitsPath: {en: '{problem.en} (retrying)', zh: '{problem.zh}（正在重试）'}
-  catchingUp: {en: 'its logs are still being copied', zh: '其日志仍在复制中'}
-  reconnected: {en: 'connected again after {seconds} s', zh: '已在 {seconds} 秒后重新连接'}
-  logsVanished: {en: 'its log files are gone', zh: '其日志文件已消失'}
-  podGone: {en: 'the pod no longer exists', zh: '该 Pod 已不存在'}
-  lostAdvice:
-    en: 'Check that {address} can be reached. Until then, problems on this node can go unnoticed.'
-    zh: '请检查能否访问 {address}。在此之前，该节点上的问题可能不会被发现。'
-  noPlace: {en: 'no temporary file can be made ({reason}); set TMPDIR', zh: '无法创建临时文件（{reason}）；请设置 TMPDIR'}
-  noPods: {en: 'no pod matches', zh: '没有匹配的 pod'}
-  otherPod: {en: 'skipped the pod {pod}, which does not seem to run Nacos ({reason})', zh: '已跳过 Pod {pod}：它运行的似乎不是 Nacos（{reason}）'}
-  stoppedContainer:
-    en: '{reason}; run "docker cp {logs} - | nacoscope" for its files, or "docker logs {name} 2>&1 | nacoscope" for its console'
-    zh: '{reason}；可用“docker cp {logs} - | nacoscope”分析其日志文件，或用“docker logs {name} 2>&1 | nacoscope”分析其控制台输出'
-  stoppedPod:
-    en: '{reason}; run "kubectl logs --previous -n {namespace} {pod} | nacoscope" for its console (without --previous if it has not restarted)'
-    zh: '{reason}；可用“kubectl logs --previous -n {namespace} {pod} | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）'
-  podState:
-    en: 'the container {container} does not run: {state}'
-    zh: '容器 {container} 未运行：{state}'
-  inContainer:
-    en: '{reason} (container {container}; --container chooses another)'
-    zh: '{reason}（容器 {container}；可用 --container 另选）'
-  noShell:
-    en: 'there is no shell'
-    zh: '没有 shell'
-  shellKilled:
-    en: 'the shell in the pod was killed, as when its container stops'
-    zh: 'Pod 中的 shell 被终止，容器停止时就会如此'
-  closed:
-    en: 'the connection of {program} was closed'
-    zh: '{program} 的连接已被关闭'
   podsCollected:
     en: '{file} has the restarts of the pods and the last output of crashed containers'
     zh: '{file} 中有各 Pod 的重启情况和崩溃容器最后的输出'
-  notStarted: {en: '{program} cannot be started ({reason})', zh: '无法启动 {program}（{reason}）'}
-  exited: {en: '{program} exited with {status}', zh: '{program} 的退出状态为 {status}'}
-  silent: {en: '{program} sent nothing for {seconds} s', zh: '{program} 已有 {seconds} 秒没有传来数据'}
-  tooLarge: {en: 'there is more than {size}; use --since to fetch less', zh: '数据超过 {size}；请用 --since 缩小范围'}
-  progress: {en: '{size} fetched, {done} of {all} done', zh: '已获取 {size}，已完成 {done}/{all}'}
-  invalidReply: {en: '{program} sent an incomplete or unexpected reply', zh: '{program} 传来的应答不完整或无法识别'}
-  notCopied: {en: 'the local copy cannot be written ({reason}); set TMPDIR', zh: '无法写入本地副本（{reason}）；请设置 TMPDIR'}
-  unreadableFile: {en: '{name} cannot be read', zh: '无法读取 {name}'}
-  badMirrorLimit:
-    en: 'NACOSCOPE_MIRROR_MIB: ''{value}'' is not a size; give a number of MiB, such as 4096'
-    zh: 'NACOSCOPE_MIRROR_MIB：''{value}'' 不是有效的大小；请写 MiB 数，例如 4096'
-  mirrorFull:
-    en: '{node}: the local copy has reached {size}, so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)'
-    zh: '{node}：本地副本已达到 {size}，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）'
-  mirrorOverflow:
-    en: 'more than {size} arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB'
-    zh: '一次传来的数据超过 {size}，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB'
   noArchive: {en: 'collect needs one -o FILE whose name ends in .tar.gz', zh: 'collect 需要一个 -o FILE，文件名以 .tar.gz 结尾'}
   collected:
     en: 'files packed (logs and cluster.conf): {packed}; other files left out: {others}; manifest.json lists both'
     zh: '已收入 {packed} 个文件（日志和 cluster.conf），另有 {others} 个文件未收入；详见 manifest.json'
   nothingCollected: {en: 'no log was found, so no file was written', zh: '没有找到日志，未写出文件'}
   secrets: {en: 'the logs may contain passwords and tokens; leave out --no-redact to remove them', zh: '日志中可能含有密码和令牌；去掉 --no-redact 可将其去除'}
-
-# Errors of a `nacos+k8s://` source.
-ProxyWords:
-  noAddress:
-    en: 'the address of Nacos pods is nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT], where TARGET is sts/NAME, a label such as app=nacos, nacos-* or a pod; give a login in NACOS_USERNAME and NACOS_PASSWORD'
-    zh: 'Nacos Pod 地址的写法是 nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT]，其中 TARGET 可以是 sts/NAME、app=nacos 这样的标签、nacos-* 或一个 Pod；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中'
-  noRunningPod: {en: 'no running pod matches', zh: '没有匹配且正在运行的 Pod'}
-  tooManyPods: {en: 'more than {count} pods match', zh: '匹配的 Pod 超过 {count} 个'}
-  noPod:
-    en: 'no running pod of {sources} is known by this address; check that the pod exists and that the source covers all members'
-    zh: '无法把该地址对应到 {sources} 中正在运行的 Pod；请确认该 Pod 存在，且来源涵盖所有成员'
-  noMember: {en: 'it runs Nacos, but no member has the IP or DNS name of this pod', zh: '它运行着 Nacos，但没有成员使用该 Pod 的 IP 或 DNS 名称'}
-  ended: {en: 'kubectl proxy ended ({reason})', zh: 'kubectl proxy 已退出（{reason}）'}
-  broken: {en: 'the request through kubectl proxy failed: {reason.en}', zh: '经由 kubectl proxy 的请求失败：{reason.zh}'}
-  unauthorized:
-    en: 'Kubernetes does not accept the credentials of kubectl (HTTP 401); log in to Kubernetes again'
-    zh: 'Kubernetes 不接受 kubectl 的凭据（HTTP 401）；请重新登录 Kubernetes'
-  forbidden:
-    en: 'Kubernetes denies the request ({detail}); the role needs get on pods/proxy, and create to log in to Nacos'
-    zh: 'Kubernetes 拒绝了请求（{detail}）；角色需要 pods/proxy 的 get 权限，登录 Nacos 还需要 create 权限'
-  unreachablePod: {en: 'Kubernetes cannot reach the pod ({detail})', zh: 'Kubernetes 无法访问该 Pod（{detail}）'}
-  failed: {en: 'the request failed in kubectl or Kubernetes, not in Nacos ({detail})', zh: '请求失败于 kubectl 或 Kubernetes，而不是 Nacos（{detail}）'}
-  oldRelease:
-    en: 'Nacos before 2.1 accepts no login through the pod proxy, and needs nacos:// from a pod. If this one is newer: {reason.en}'
-    zh: '2.1 之前的 Nacos 无法经由 Pod 代理登录，需要在 Pod 里使用 nacos://。如果版本较新：{reason.zh}'
-
-# Errors of a `nacos://` source; most follow the address of a node.
-APIWords:
-  noAddress:
-    en: 'the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD'
-    zh: 'Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中'
   mixedAddresses: {en: 'all nacos:// addresses must have the same scheme and context path', zh: '所有 nacos:// 地址的协议和上下文路径必须相同'}
   onlyLogs: {en: '{command} reads only logs; use nacos:// with status, analyze, follow or collect', zh: '{command} 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect'}
   onlyPresent: {en: 'the nodes know only their present state', zh: '节点只知道当前的状态'}
@@ -205,97 +79,16 @@ APIWords:
   shortInterval: {en: 'is shorter than 1s', zh: '短于 1 秒'}
   noNamespace: {en: 'is not the id of a namespace', zh: '不是命名空间的 ID'}
   noCurl: {en: 'nacos:// needs curl, which is not in PATH; install it', zh: 'nacos:// 需要 curl，而 PATH 中没有：请先安装'}
-  unreachableMember:
-    en: '{reason.en}; each member must be reachable at its own address, so in Kubernetes run this in a pod, or use nacos+k8s://NAMESPACE/sts/NAME'
-    zh: '{reason.zh}；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行，或改用 nacos+k8s://NAMESPACE/sts/NAME'
-  needsLogin:
-    en: 'it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN'
-    zh: '需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN'
-  wrongLogin:
-    en: 'the login was refused (HTTP {status}) and is not tried again for five minutes; check NACOS_USERNAME and NACOS_PASSWORD'
-    zh: '登录被拒绝（HTTP {status}），五分钟内不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD'
-  forbidden:
-    en: 'it refuses {path} to this account. Name the members with --member, or let an administrator grant read access: curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
-    zh: '该账号无权访问 {path}。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
-  redirect: {en: 'it answers with a redirect (HTTP {status}), which is not followed; give the target address', zh: '返回了重定向（HTTP {status}），不会跟随；请给出目标地址'}
-  noAPI:
-    en: 'it has no Nacos API at {path} (HTTP {status}); check the port (usually 8848) and the context path'
-    zh: '{path} 处没有 Nacos 接口（HTTP {status}）；请核对端口（通常为 8848）和上下文路径'
-  failed: {en: 'it answers {path} with HTTP {status}', zh: '对 {path} 返回 HTTP {status}'}
-  notUnderstood: {en: 'its answer to {path} was not understood', zh: '无法理解它对 {path} 的应答'}
-  tooLarge: {en: 'its answer is larger than {size} MiB', zh: '其应答超过 {size} MiB'}
-  tooManyMembers: {en: 'the cluster has more than {count} members', zh: '集群成员超过 {count} 个'}
-  tooManyNamespaces: {en: 'there are more than {count} namespaces', zh: '命名空间超过 {count} 个'}
-  tooManyInstances: {en: 'it has more than {count} services and instances', zh: '其服务和实例超过 {count} 个'}
-  memberLeft: {en: 'it is no longer a member of the cluster', zh: '它已不再是集群成员'}
-  watching: {en: 'watching the cluster, asking the nodes every {seconds} s, with times in {zone}', zh: '正在跟踪集群，每 {seconds} 秒询问一次节点，时间按 {zone} 显示'}
-  collected: {en: 'the answers of the nodes are in {file}', zh: '各节点的应答保存在 {file} 中'}
-  forbiddenNamespace:
-    en: 'this account may not read the namespace {namespace}. Use --only-namespace, or let an administrator grant read access: curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
-    zh: '该账号无权读取命名空间 {namespace}。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
-  wrongToken:
-    en: 'it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r'
-    zh: 'NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限'
+  answersCollected: {en: 'the answers of the nodes are in {file}', zh: '各节点的应答保存在 {file} 中'}
   badToken:
     en: 'NACOS_ACCESS_TOKEN has a space or a character that no token has'
     zh: 'NACOS_ACCESS_TOKEN 含有空格或令牌中不会出现的字符'
-  noToken:
-    en: 'the login gave no token and is not tried again; if the server has no password login, set NACOS_ACCESS_TOKEN'
-    zh: '登录没有返回令牌，不会重试；若服务端不支持密码登录，请设置 NACOS_ACCESS_TOKEN'
-  failedRenewal:
-    en: 'a new login was refused (HTTP {status}); it is tried again after a pause'
-    zh: '重新登录被拒绝（HTTP {status}）；稍后会重试'
-  failedWith: {en: 'it answers {path} with HTTP {status}: {reason}', zh: '对 {path} 返回 HTTP {status}：{reason}'}
-  badNamespace:
-    en: 'it rejects the id of the namespace {namespace} (HTTP 400); name the others with --only-namespace'
-    zh: '它不接受命名空间 {namespace} 的 ID（HTTP 400）；请用 --only-namespace 给出其余的命名空间'
-  unsupported:
-    en: 'Nacos {version} is not supported, because it does not list its instances; use its logs'
-    zh: '不支持 Nacos {version}，因为它不返回实例列表；请使用其日志'
-  noTLS:
-    en: 'it does not speak TLS; if TLS ends at a load balancer, use nacos://{host}'
-    zh: '它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://{host}'
-  downMember:
-    en: '{reason.en}; the cluster calls it DOWN. If it is retired, add --exclude-member {address}'
-    zh: '{reason.zh}；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member {address}'
-  unlistedMember:
-    en: 'a Nacos runs there and raft groups name it, but no member list does, so it gets no login; add --exclude-member {address} or, if it is yours, --member {address}'
-    zh: '该地址上运行着 Nacos 且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --exclude-member {address}，若它确属本集群则加上 --member {address}'
-  knowsOnlyItself:
-    en: 'it knows only itself and does not say that it runs standalone; name every member with --member'
-    zh: '它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员'
-  separateServers:
-    en: 'it leads to several servers that each know only themselves; name every one with --member'
-    zh: '它指向多台各自只知道自己的服务端；请用 --member 给出每一台'
   noMemberAddress: {en: 'is not HOST[:PORT]', zh: '不是 HOST[:PORT]'}
-  excluded: {en: 'The member {address} was not asked.', zh: '未询问成员 {address}。'}
-  onlyNamespaces: {en: 'Only these namespaces were read: {names}.', zh: '只读取了以下命名空间：{names}。'}
-  createdNamespaces:
-    en: 'These namespaces were read: {names}. The nodes do not say whether clients use others.'
-    zh: '已读取以下命名空间：{names}。节点没有说明客户端是否还使用其他命名空间。'
-  unlistedNamespace:
-    en: '{count} of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: {names})'
-    zh: '有 {count} 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：{names}）'
-  noNamespaces:
-    en: 'it does not say which namespaces it has; {names} were read. Name them with --only-namespace'
-    zh: '它没有给出命名空间列表；已读取 {names}。请用 --only-namespace 给出命名空间'
-  noMemberLists:
-    en: 'This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.'
-    zh: '该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。'
-  readOnlyOnce:
-    en: 'The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.'
-    zh: '注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。'
-  noConnections:
-    en: 'The connections of {names} could not be read, so dead instances that this release keeps would go unnoticed.'
-    zh: '无法读取 {names} 的连接列表，因此发现不了该版本未清除的宕机实例。'
 
 # Remarks and errors of `status`.
 StatusWords:
   needsExpect: {en: '--{option} needs --expect offline or --expect online', zh: '--{option} 需要与 --expect offline 或 --expect online 同用'}
   onlyScreen: {en: '--watch only shows the present state on the terminal', zh: '--watch 只在终端上显示当前状态'}
-  needsTerminal:
-    en: '--watch needs a terminal; for a file or pipe, omit it or use ''nacoscope follow'''
-    zh: '--watch 需要终端；输出到文件或管道时请去掉该选项，或使用 ''nacoscope follow'''
   needsPipe: {en: '--watch cannot read logs from the keyboard; pipe them in, or name a directory', zh: '--watch 无法从键盘读取日志；请通过管道传入，或指定目录'}
   needsAddress:
     en: '--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline'
@@ -307,12 +100,6 @@ StatusWords:
     zh: '--timeout 只能跟踪目录、未压缩的日志文件、管道和远程地址，无法跟踪 ''{source}''；请去掉 --timeout 并重复运行，直到退出状态为 0'
   noFormat: {en: 'is not a format of status; use txt, md or json', zh: '无效：status 的格式为 txt、md 或 json'}
   waiting: {en: '{reason} Waiting up to {seconds} s.', zh: '{reason}最多等待 {seconds} 秒。'}
-  oldLinesArriving:
-    en: 'old lines may still be arriving, so it may not show the present state; give a longer --timeout'
-    zh: '旧日志可能尚未传完，可能反映不了当前状态；请加大 --timeout'
-  notGrowing:
-    en: 'none of its logs was written in the last {seconds} s, so they may not show the present state'
-    zh: '最近 {seconds} 秒内没有写入任何日志，可能反映不了当前状态'
   oldLogs: {en: 'the logs end at {time}; the state may have changed since then', zh: '日志止于 {time}；此后状态可能已经改变'}
 
 # Errors of `sync` and `heartbeats`.
@@ -485,18 +272,6 @@ ShortZones:
   CEST: {en: 'is short for Europe/Berlin (+02:00); use that name', zh: '是 Europe/Berlin（+02:00）的简称：请写全名'}
   MSK: {en: 'is short for Europe/Moscow (+03:00); use that name', zh: '是 Europe/Moscow（+03:00）的简称：请写全名'}
   AEST: {en: 'is short for Australia/Sydney (+10:00); use that name', zh: '是 Australia/Sydney（+10:00）的简称：请写全名'}
-
-# Why a file of -o cannot be written.
-OutputWords:
-  directory: {en: 'is a directory', zh: '是目录'}
-  noFile: {en: 'exists and is not a file; choose another name', zh: '已存在，但不是文件：请换一个名称'}
-  unreadable: {en: 'exists and cannot be read; choose another name', zh: '已存在，但无法读取：请换一个名称'}
-  log: {en: 'contains {other.en}', zh: '是{other.zh}'}
-  contains: {en: 'exists and is a Nacos log; choose another name', zh: '已存在，内容是 Nacos 日志：请换一个名称'}
-  isNot: {en: 'is not {kind.en}', zh: '不是{kind.zh}'}
-  occupied: {en: 'exists and {content.en}; choose another name, or add --force', zh: '已存在，内容{content.zh}：请换一个名称，或加上 --force'}
-  unwritable: {en: 'cannot be written: {reason}', zh: '无法写入：{reason}'}
-  notWritten: {en: '''{path}'' cannot be written: {reason.en}', zh: '''{path}'' 无法写入：{reason.zh}'}
 
 # Labels of `patterns show` and `rules show`.
 RuleListingWords:
@@ -875,23 +650,3 @@ KindWords:
       无法根据输入判断是否发生
       通常是缺少能说明问题的日志。这并不表示没有问题。
       请加上完整报告（--format txt）指出缺少的日志。
-
-# What a former result is called.
-extension ToolOutputKind:
-  report: {en: 'a report', zh: '报告'}
-  reportData: {en: 'a JSON report', zh: 'JSON 格式的报告'}
-  trace: {en: 'a trace', zh: 'trace 的结果'}
-  status: {en: 'a result of status', zh: 'status 的结果'}
-  sync: {en: 'a result of sync', zh: 'sync 的结果'}
-  heartbeats: {en: 'a result of heartbeats', zh: 'heartbeats 的结果'}
-  events: {en: 'a JSON export of events', zh: 'JSON 格式的事件'}
-  eventTable: {en: 'a CSV export of events', zh: 'CSV 格式的事件'}
-  eventDatabase: {en: 'a database of events', zh: '事件数据库'}
-  explanation: {en: 'a result of explain', zh: 'explain 的结果'}
-  review: {en: 'a result of verify, diff or fleet', zh: 'verify、diff 或 fleet 的结果'}
-  archive: {en: 'empty', zh: '空的'}
-  manifest: {en: 'the manifest of collected logs', zh: '所收集日志的清单'}
-  pods: {en: 'the stored status of the pods', zh: '保存的 Pod 状态'}
-  registry: {en: 'the stored answers of the nodes', zh: '保存的节点应答'}
-  explanationData: explanation
-  reviewData: review

@@ -34,8 +34,16 @@ extension GeneratedFile {
       return try messages(reader, in: "Analysis", "package " + primitives, access: "package ")
     case "texts/input.yml": return try messages(reader, in: "Input", primitives)
     case "texts/usage.yml": return try messages(reader, in: "Arguments", primitives)
-    case "texts/commands.yml":
-      return try messages(reader, in: "nacoscope", "import Input\n" + primitives)
+    case "texts/console.yml":
+      return try messages(
+        reader, in: "Console", "import Input\npackage " + primitives, access: "package ")
+    case "texts/remote.yml":
+      return try messages(reader, in: "Remote", "package " + primitives, access: "package ")
+    case "texts/nacos-api.yml":
+      return try messages(reader, in: "NacosAPI", "package " + primitives, access: "package ")
+    case "texts/following.yml":
+      return try messages(reader, in: "Following", "package " + primitives, access: "package ")
+    case "texts/commands.yml": return try messages(reader, in: "nacoscope", primitives)
     case "texts/requests.yml": return try messages(reader, in: "Explaining", primitives)
     case "texts/receivers.yml": return try messages(reader, in: "Alerts", primitives)
     case "texts/command-line.yml": return try commandLine(reader)

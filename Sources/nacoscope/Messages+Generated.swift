@@ -1,14 +1,12 @@
 // Made by `make patterns` of texts/commands.yml. Do not edit.
 // swift-format-ignore-file
 
-import Input
 import Primitives
 
 enum RunWords {
   static func `unknownIncident`(number: some CustomStringConvertible, count: some CustomStringConvertible) -> Bilingual { Bilingual("there is no incident \(number): this input has \(count)", "没有第 \(number) 起故障：这些输入中共有 \(count) 起") }
   static func `hiddenIncident`(number: some CustomStringConvertible) -> Bilingual { Bilingual("the other filters leave nothing of incident \(number)", "第 \(number) 起故障已被其他筛选条件排除") }
   static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { Bilingual("nothing is named '\(about)': no file or directory, and no instance, finding or operation in the selected input", "找不到 '\(about)'：没有该文件或目录，所选输入中也没有与它有关的实例、发现或操作") }
-  static func `similarNames`(names: Bilingual) -> Bilingual { Bilingual("Similar names: \(names.en)", "相近的名称：\(names.zh)") }
   static var `maybeServer`: Bilingual { Bilingual("To ask a running server, write nacos://HOST", "如需询问运行中的服务端，请写 nacos://HOST") }
   static var `findSubject`: Bilingual { Bilingual("No report was written. 'nacoscope status SOURCE --all' lists the instances; 'nacoscope trace SOURCE WHAT' searches all log lines.", "未写出报告。'nacoscope status SOURCE --all' 列出所有实例；'nacoscope trace SOURCE WHAT' 在所有日志行中查找。") }
   static var `fullReport`: Bilingual { Bilingual("\nFull report: add -o report.html or --format txt", "\n完整报告：加上 -o report.html 或 --format txt") }
@@ -16,7 +14,6 @@ enum RunWords {
   static func `logRead`(node: some CustomStringConvertible, log: some CustomStringConvertible, files: some CustomStringConvertible, bytes: some CustomStringConvertible, records: some CustomStringConvertible, matched: some CustomStringConvertible, known: some CustomStringConvertible, unmatched: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) \(log): \(files) files, \(bytes) bytes, \(records) records, \(matched) matched, \(known) known, \(unmatched) unmatched", "\(node) \(log)：\(files) 个文件，\(bytes) 字节，\(records) 条记录，\(matched) 条匹配，\(known) 条已知，\(unmatched) 条未识别") }
   static func `errorDecision`(node: some CustomStringConvertible, pattern: some CustomStringConvertible, records: some CustomStringConvertible, disposition: some CustomStringConvertible, rule: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) error \(pattern) ×\(records): \(disposition), by rule \(rule)", "\(node) 错误 \(pattern) ×\(records)：\(disposition)，依据规则 \(rule)") }
   static func `notRead`(file: some CustomStringConvertible, code: some CustomStringConvertible, bytes: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("not read: \(file), \(code), \(bytes) bytes", "未读取：\(file)：\(reason)") }
-  static func `stdoutFailed`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("stdout cannot be written: \(reason)", "无法写入标准输出：\(reason)") }
   static var `stoppedEarly`: Bilingual { Bilingual("stopped before all logs were read, so no report was written", "在读完已有日志之前被停止：未写出报告") }
   static func `noEvent`(words: some CustomStringConvertible) -> Bilingual { Bilingual("no event matches '\(words)'", "没有符合 '\(words)' 的事件") }
   static func `routine`(beats: some CustomStringConvertible, reads: some CustomStringConvertible, requests: some CustomStringConvertible) -> Bilingual { Bilingual("not exported: \(beats) heartbeats, \(reads) list reads, \(requests) routine requests between nodes; add --routine to export them", "未写出：\(beats) 次心跳、\(reads) 次列表读取、\(requests) 次服务端之间的例行请求；--routine 会一并写出") }
@@ -32,27 +29,7 @@ enum RunWords {
   static func `newerReport`(schema: some CustomStringConvertible) -> Bilingual { Bilingual("was written by a newer release (\(schema)); use that release to read it", "由更新的版本生成（\(schema)）：请用该版本读取") }
   static func `noReport`(what: some CustomStringConvertible) -> Bilingual { Bilingual("is not a report\(what); make one with -o report.json or --format json", "不是报告\(what)；请用 -o report.json 生成报告") }
   static func `ofFile`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(path)' \(reason.en)", "'\(path)' \(reason.zh)") }
-  static var `restartForAlertmanager`: Bilingual { Bilingual("--alert: restart nacoscope to change a receiver to or from Alertmanager", "--alert：接收方改为 Alertmanager 或不再是 Alertmanager 时，需要重新启动") }
-  static var `noCurl`: Bilingual { Bilingual("--alert: web addresses need curl, which is not in PATH; install it", "--alert：发送到网址需要 curl，而 PATH 中没有：请先安装") }
-  static func `alertIsFile`(reason: Bilingual) -> Bilingual { Bilingual("--alert: the value \(reason.en); for a file, write @FILE", "--alert：所给内容\(reason.zh)；文件请写成 @FILE") }
-  static func `noReceiver`(reason: Bilingual) -> Bilingual { Bilingual("--alert: the value \(reason.en); or give exec:COMMAND or @FILE", "--alert：所给内容\(reason.zh)；也可以写 exec:COMMAND 或 @FILE") }
-  static var `alertsLost`: Bilingual { Bilingual("queued alerts are lost", "等待发送的告警已丢失") }
-  static var `waiting`: Bilingual { Bilingual("watching for logs", "正在等待日志") }
-  static var `watchingOne`: Bilingual { Bilingual("watching 1 node", "正在跟踪 1 个节点") }
-  static func `watching`(count: some CustomStringConvertible) -> Bilingual { Bilingual("watching \(count) nodes", "正在跟踪 \(count) 个节点") }
-  static func `stoppable`(activity: Bilingual) -> Bilingual { Bilingual("\(activity.en); press Ctrl-C to stop", "\(activity.zh)；按 Ctrl-C 结束") }
-  static func `date`(date: some CustomStringConvertible) -> Bilingual { Bilingual("date: \(date)", "日期：\(date)") }
-  static func `readUpTo`(node: some CustomStringConvertible, time: some CustomStringConvertible) -> Bilingual { Bilingual("\(node): read up to \(time)", "\(node)：已读到 \(time)") }
-  static func `waitsForPath`(problem: Bilingual) -> Bilingual { Bilingual("\(problem.en); waiting for it", "\(problem.zh)；继续等待") }
-  static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
-  static func `problemsOver`(counts: Bilingual) -> Bilingual { Bilingual("Problems in the existing logs that are over: \(counts.en). Open and new problems follow.\n", "此前的日志中已结束的问题：\(counts.zh)；以下只报告仍在持续的和新出现的。\n") }
   static var `shortRetention`: Bilingual { Bilingual("--retention must be at least 1h", "--retention 至少为 1h") }
-  static func `noStateDirectory`(directory: some CustomStringConvertible) -> Bilingual { Bilingual("--state: \(directory) cannot be created or is not a directory", "--state：\(directory) 无法创建，或不是目录") }
-  static func `stateInUse`(directory: some CustomStringConvertible) -> Bilingual { Bilingual("--state: another nacoscope is using \(directory); give each cluster its own directory", "--state：另一个 nacoscope 正在使用 \(directory)：请为每个集群指定单独的目录") }
-  static var `findingsRepeated`: Bilingual { Bilingual("earlier findings may be reported again", "此前报告过的内容可能再次报告") }
-  static func `stateMoved`(reason: Bilingual, place: some CustomStringConvertible, loss: Bilingual) -> Bilingual { Bilingual("\(reason.en); it is now \(place), and \(loss.en)", "\(reason.zh)；已改名为 \(place)；\(loss.zh)") }
-  static func `stateUnused`(reason: Bilingual, loss: Bilingual) -> Bilingual { Bilingual("\(reason.en);  \(loss.en)", "\(reason.zh)；\(loss.zh)") }
-  static func `at`(place: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("\(place): \(reason.en)", "\(place)：\(reason.zh)") }
   static func `both`(first: Bilingual, second: Bilingual) -> Bilingual { Bilingual("\(first.en); \(second.en)", "\(first.zh)；\(second.zh)") }
   static var `patternsReloaded`: Bilingual { Bilingual("the patterns were read again", "已重新读取模式文件") }
   static var `oldPatterns`: Bilingual { Bilingual("the old patterns stay in use", "继续使用原来的模式") }
@@ -61,72 +38,16 @@ enum RunWords {
   static var `oldAlerts`: Bilingual { Bilingual("alerts keep their old settings", "告警仍按原设置发送") }
   static var `noSubject`: Bilingual { Bilingual("trace: name an IP, ip:port, service, client id or minute (nacoscope trace --help)", "trace：请写明 ip、ip:port、服务、客户端 id 或某一分钟（nacoscope trace --help）") }
   static var `noDates`: Bilingual { Bilingual("the logs have no dates, so the time needs one: write '2026-05-20 21:24'", "日志中没有日期，时间需要写明日期：'2026-05-20 21:24'") }
-  static func `error`(message: Bilingual) -> Bilingual { Bilingual("error: \(message.en)", "错误：\(message.zh)") }
-  static func `wrote`(name: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { Bilingual("wrote \(name) (\(size))\n", "已写入 \(name)（\(size)）\n") }
-  static func `unreadable`(path: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("'\(path)' cannot be read: \(reason)", "'\(path)' 无法读取：\(reason)") }
   static func `bytesRead`(size: some CustomStringConvertible) -> Bilingual { Bilingual("\(size) read", "已读 \(size)") }
   static func `share`(percent: some CustomStringConvertible) -> Bilingual { Bilingual(", \(percent) %", "，\(percent) %") }
   static func `secondsLeft`(count: some CustomStringConvertible) -> Bilingual { Bilingual(", about \(count) s left", "，约剩 \(count) 秒") }
   static func `minutesLeft`(count: some CustomStringConvertible) -> Bilingual { Bilingual(", about \(count) min left", "，约剩 \(count) 分钟") }
   static var `cannotRead`: Bilingual { Bilingual("cannot be read", "无法读取") }
-}
-
-enum FetchWords {
-  static func `noAddress`(address: some CustomStringConvertible) -> Bilingual { Bilingual("'\(address)' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER", "'\(address)' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER") }
-  static func `notConnected`(time: some CustomStringConvertible) -> Bilingual { Bilingual("not connected since \(time)", "自 \(time) 起未连接") }
-  static func `notConnectedBecause`(time: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("not connected since \(time) (\(reason))", "自 \(time) 起未连接（\(reason)）") }
-  static func `wrongPath`(reason: some CustomStringConvertible, address: some CustomStringConvertible) -> Bilingual { Bilingual("reachable, but the log path cannot be read (\(reason)); check the path in \(address) and its permissions", "可以连接，但无法读取日志路径（\(reason)）；请检查 \(address) 中的路径及其权限") }
-  static func `awaitsPath`(problem: Bilingual) -> Bilingual { Bilingual("\(problem.en) (retrying)", "\(problem.zh)（正在重试）") }
-  static var `catchingUp`: Bilingual { Bilingual("its logs are still being copied", "其日志仍在复制中") }
-  static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
-  static var `logsVanished`: Bilingual { Bilingual("its log files are gone", "其日志文件已消失") }
-  static var `podGone`: Bilingual { Bilingual("the pod no longer exists", "该 Pod 已不存在") }
-  static func `lostAdvice`(address: some CustomStringConvertible) -> Bilingual { Bilingual("Check that \(address) can be reached. Until then, problems on this node can go unnoticed.", "请检查能否访问 \(address)。在此之前，该节点上的问题可能不会被发现。") }
-  static func `noPlace`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("no temporary file can be made (\(reason)); set TMPDIR", "无法创建临时文件（\(reason)）；请设置 TMPDIR") }
-  static var `noPods`: Bilingual { Bilingual("no pod matches", "没有匹配的 pod") }
-  static func `otherPod`(pod: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("skipped the pod \(pod), which does not seem to run Nacos (\(reason))", "已跳过 Pod \(pod)：它运行的似乎不是 Nacos（\(reason)）") }
-  static func `stoppedContainer`(reason: some CustomStringConvertible, logs: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason); run \"docker cp \(logs) - | nacoscope\" for its files, or \"docker logs \(name) 2>&1 | nacoscope\" for its console", "\(reason)；可用“docker cp \(logs) - | nacoscope”分析其日志文件，或用“docker logs \(name) 2>&1 | nacoscope”分析其控制台输出") }
-  static func `stoppedPod`(reason: some CustomStringConvertible, namespace: some CustomStringConvertible, pod: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason); run \"kubectl logs --previous -n \(namespace) \(pod) | nacoscope\" for its console (without --previous if it has not restarted)", "\(reason)；可用“kubectl logs --previous -n \(namespace) \(pod) | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）") }
-  static func `podState`(container: some CustomStringConvertible, state: some CustomStringConvertible) -> Bilingual { Bilingual("the container \(container) does not run: \(state)", "容器 \(container) 未运行：\(state)") }
-  static func `inContainer`(reason: some CustomStringConvertible, container: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason) (container \(container); --container chooses another)", "\(reason)（容器 \(container)；可用 --container 另选）") }
-  static var `noShell`: Bilingual { Bilingual("there is no shell", "没有 shell") }
-  static var `shellKilled`: Bilingual { Bilingual("the shell in the pod was killed, as when its container stops", "Pod 中的 shell 被终止，容器停止时就会如此") }
-  static func `closed`(program: some CustomStringConvertible) -> Bilingual { Bilingual("the connection of \(program) was closed", "\(program) 的连接已被关闭") }
   static func `podsCollected`(file: some CustomStringConvertible) -> Bilingual { Bilingual("\(file) has the restarts of the pods and the last output of crashed containers", "\(file) 中有各 Pod 的重启情况和崩溃容器最后的输出") }
-  static func `notStarted`(program: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) cannot be started (\(reason))", "无法启动 \(program)（\(reason)）") }
-  static func `exited`(program: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) exited with \(status)", "\(program) 的退出状态为 \(status)") }
-  static func `silent`(program: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) sent nothing for \(seconds) s", "\(program) 已有 \(seconds) 秒没有传来数据") }
-  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { Bilingual("there is more than \(size); use --since to fetch less", "数据超过 \(size)；请用 --since 缩小范围") }
-  static func `progress`(size: some CustomStringConvertible, done: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { Bilingual("\(size) fetched, \(done) of \(all) done", "已获取 \(size)，已完成 \(done)/\(all)") }
-  static func `invalidReply`(program: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) sent an incomplete or unexpected reply", "\(program) 传来的应答不完整或无法识别") }
-  static func `notCopied`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("the local copy cannot be written (\(reason)); set TMPDIR", "无法写入本地副本（\(reason)）；请设置 TMPDIR") }
-  static func `unreadableFile`(name: some CustomStringConvertible) -> Bilingual { Bilingual("\(name) cannot be read", "无法读取 \(name)") }
-  static func `badMirrorLimit`(value: some CustomStringConvertible) -> Bilingual { Bilingual("NACOSCOPE_MIRROR_MIB: '\(value)' is not a size; give a number of MiB, such as 4096", "NACOSCOPE_MIRROR_MIB：'\(value)' 不是有效的大小；请写 MiB 数，例如 4096") }
-  static func `mirrorFull`(node: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { Bilingual("\(node): the local copy has reached \(size), so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)", "\(node)：本地副本已达到 \(size)，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）") }
-  static func `mirrorOverflow`(size: some CustomStringConvertible) -> Bilingual { Bilingual("more than \(size) arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB", "一次传来的数据超过 \(size)，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB") }
   static var `noArchive`: Bilingual { Bilingual("collect needs one -o FILE whose name ends in .tar.gz", "collect 需要一个 -o FILE，文件名以 .tar.gz 结尾") }
   static func `collected`(packed: some CustomStringConvertible, others: some CustomStringConvertible) -> Bilingual { Bilingual("files packed (logs and cluster.conf): \(packed); other files left out: \(others); manifest.json lists both", "已收入 \(packed) 个文件（日志和 cluster.conf），另有 \(others) 个文件未收入；详见 manifest.json") }
   static var `nothingCollected`: Bilingual { Bilingual("no log was found, so no file was written", "没有找到日志，未写出文件") }
   static var `secrets`: Bilingual { Bilingual("the logs may contain passwords and tokens; leave out --no-redact to remove them", "日志中可能含有密码和令牌；去掉 --no-redact 可将其去除") }
-}
-
-enum ProxyWords {
-  static var `noAddress`: Bilingual { Bilingual("the address of Nacos pods is nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT], where TARGET is sts/NAME, a label such as app=nacos, nacos-* or a pod; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos Pod 地址的写法是 nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT]，其中 TARGET 可以是 sts/NAME、app=nacos 这样的标签、nacos-* 或一个 Pod；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
-  static var `noRunningPod`: Bilingual { Bilingual("no running pod matches", "没有匹配且正在运行的 Pod") }
-  static func `tooManyPods`(count: some CustomStringConvertible) -> Bilingual { Bilingual("more than \(count) pods match", "匹配的 Pod 超过 \(count) 个") }
-  static func `noPod`(sources: some CustomStringConvertible) -> Bilingual { Bilingual("no running pod of \(sources) is known by this address; check that the pod exists and that the source covers all members", "无法把该地址对应到 \(sources) 中正在运行的 Pod；请确认该 Pod 存在，且来源涵盖所有成员") }
-  static var `noMember`: Bilingual { Bilingual("it runs Nacos, but no member has the IP or DNS name of this pod", "它运行着 Nacos，但没有成员使用该 Pod 的 IP 或 DNS 名称") }
-  static func `ended`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("kubectl proxy ended (\(reason))", "kubectl proxy 已退出（\(reason)）") }
-  static func `broken`(reason: Bilingual) -> Bilingual { Bilingual("the request through kubectl proxy failed: \(reason.en)", "经由 kubectl proxy 的请求失败：\(reason.zh)") }
-  static var `unauthorized`: Bilingual { Bilingual("Kubernetes does not accept the credentials of kubectl (HTTP 401); log in to Kubernetes again", "Kubernetes 不接受 kubectl 的凭据（HTTP 401）；请重新登录 Kubernetes") }
-  static func `forbidden`(detail: some CustomStringConvertible) -> Bilingual { Bilingual("Kubernetes denies the request (\(detail)); the role needs get on pods/proxy, and create to log in to Nacos", "Kubernetes 拒绝了请求（\(detail)）；角色需要 pods/proxy 的 get 权限，登录 Nacos 还需要 create 权限") }
-  static func `unreachablePod`(detail: some CustomStringConvertible) -> Bilingual { Bilingual("Kubernetes cannot reach the pod (\(detail))", "Kubernetes 无法访问该 Pod（\(detail)）") }
-  static func `failed`(detail: some CustomStringConvertible) -> Bilingual { Bilingual("the request failed in kubectl or Kubernetes, not in Nacos (\(detail))", "请求失败于 kubectl 或 Kubernetes，而不是 Nacos（\(detail)）") }
-  static func `oldRelease`(reason: Bilingual) -> Bilingual { Bilingual("Nacos before 2.1 accepts no login through the pod proxy, and needs nacos:// from a pod. If this one is newer: \(reason.en)", "2.1 之前的 Nacos 无法经由 Pod 代理登录，需要在 Pod 里使用 nacos://。如果版本较新：\(reason.zh)") }
-}
-
-enum APIWords {
-  static var `noAddress`: Bilingual { Bilingual("the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
   static var `mixedAddresses`: Bilingual { Bilingual("all nacos:// addresses must have the same scheme and context path", "所有 nacos:// 地址的协议和上下文路径必须相同") }
   static func `onlyLogs`(command: some CustomStringConvertible) -> Bilingual { Bilingual("\(command) reads only logs; use nacos:// with status, analyze, follow or collect", "\(command) 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect") }
   static var `onlyPresent`: Bilingual { Bilingual("the nodes know only their present state", "节点只知道当前的状态") }
@@ -134,49 +55,14 @@ enum APIWords {
   static var `shortInterval`: Bilingual { Bilingual("is shorter than 1s", "短于 1 秒") }
   static var `noNamespace`: Bilingual { Bilingual("is not the id of a namespace", "不是命名空间的 ID") }
   static var `noCurl`: Bilingual { Bilingual("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
-  static func `unreachableMember`(reason: Bilingual) -> Bilingual { Bilingual("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod, or use nacos+k8s://NAMESPACE/sts/NAME", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行，或改用 nacos+k8s://NAMESPACE/sts/NAME") }
-  static var `needsLogin`: Bilingual { Bilingual("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN") }
-  static func `wrongLogin`(status: some CustomStringConvertible) -> Bilingual { Bilingual("the login was refused (HTTP \(status)) and is not tried again for five minutes; check NACOS_USERNAME and NACOS_PASSWORD", "登录被拒绝（HTTP \(status)），五分钟内不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD") }
-  static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { Bilingual("it refuses \(path) to this account. Name the members with --member, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (3.x: /nacos/v3/auth/permission)", "该账号无权访问 \(path)。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /nacos/v3/auth/permission）") }
-  static func `redirect`(status: some CustomStringConvertible) -> Bilingual { Bilingual("it answers with a redirect (HTTP \(status)), which is not followed; give the target address", "返回了重定向（HTTP \(status)），不会跟随；请给出目标地址") }
-  static func `noAPI`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("it has no Nacos API at \(path) (HTTP \(status)); check the port (usually 8848) and the context path", "\(path) 处没有 Nacos 接口（HTTP \(status)）；请核对端口（通常为 8848）和上下文路径") }
-  static func `failed`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("it answers \(path) with HTTP \(status)", "对 \(path) 返回 HTTP \(status)") }
-  static func `notUnderstood`(path: some CustomStringConvertible) -> Bilingual { Bilingual("its answer to \(path) was not understood", "无法理解它对 \(path) 的应答") }
-  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { Bilingual("its answer is larger than \(size) MiB", "其应答超过 \(size) MiB") }
-  static func `tooManyMembers`(count: some CustomStringConvertible) -> Bilingual { Bilingual("the cluster has more than \(count) members", "集群成员超过 \(count) 个") }
-  static func `tooManyNamespaces`(count: some CustomStringConvertible) -> Bilingual { Bilingual("there are more than \(count) namespaces", "命名空间超过 \(count) 个") }
-  static func `tooManyInstances`(count: some CustomStringConvertible) -> Bilingual { Bilingual("it has more than \(count) services and instances", "其服务和实例超过 \(count) 个") }
-  static var `memberLeft`: Bilingual { Bilingual("it is no longer a member of the cluster", "它已不再是集群成员") }
-  static func `watching`(seconds: some CustomStringConvertible, zone: some CustomStringConvertible) -> Bilingual { Bilingual("watching the cluster, asking the nodes every \(seconds) s, with times in \(zone)", "正在跟踪集群，每 \(seconds) 秒询问一次节点，时间按 \(zone) 显示") }
-  static func `collected`(file: some CustomStringConvertible) -> Bilingual { Bilingual("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
-  static func `forbiddenNamespace`(namespace: some CustomStringConvertible) -> Bilingual { Bilingual("this account may not read the namespace \(namespace). Use --only-namespace, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (3.x: /nacos/v3/auth/permission)", "该账号无权读取命名空间 \(namespace)。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /nacos/v3/auth/permission）") }
-  static var `wrongToken`: Bilingual { Bilingual("it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r", "NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限") }
+  static func `answersCollected`(file: some CustomStringConvertible) -> Bilingual { Bilingual("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
   static var `badToken`: Bilingual { Bilingual("NACOS_ACCESS_TOKEN has a space or a character that no token has", "NACOS_ACCESS_TOKEN 含有空格或令牌中不会出现的字符") }
-  static var `noToken`: Bilingual { Bilingual("the login gave no token and is not tried again; if the server has no password login, set NACOS_ACCESS_TOKEN", "登录没有返回令牌，不会重试；若服务端不支持密码登录，请设置 NACOS_ACCESS_TOKEN") }
-  static func `failedRenewal`(status: some CustomStringConvertible) -> Bilingual { Bilingual("a new login was refused (HTTP \(status)); it is tried again after a pause", "重新登录被拒绝（HTTP \(status)）；稍后会重试") }
-  static func `failedWith`(path: some CustomStringConvertible, status: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("it answers \(path) with HTTP \(status): \(reason)", "对 \(path) 返回 HTTP \(status)：\(reason)") }
-  static func `badNamespace`(namespace: some CustomStringConvertible) -> Bilingual { Bilingual("it rejects the id of the namespace \(namespace) (HTTP 400); name the others with --only-namespace", "它不接受命名空间 \(namespace) 的 ID（HTTP 400）；请用 --only-namespace 给出其余的命名空间") }
-  static func `unsupported`(version: some CustomStringConvertible) -> Bilingual { Bilingual("Nacos \(version) is not supported, because it does not list its instances; use its logs", "不支持 Nacos \(version)，因为它不返回实例列表；请使用其日志") }
-  static func `noTLS`(host: some CustomStringConvertible) -> Bilingual { Bilingual("it does not speak TLS; if TLS ends at a load balancer, use nacos://\(host)", "它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://\(host)") }
-  static func `downMember`(reason: Bilingual, address: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason.en); the cluster calls it DOWN. If it is retired, add --exclude-member \(address)", "\(reason.zh)；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member \(address)") }
-  static func `unlistedMember`(address: some CustomStringConvertible) -> Bilingual { Bilingual("a Nacos runs there and raft groups name it, but no member list does, so it gets no login; add --exclude-member \(address) or, if it is yours, --member \(address)", "该地址上运行着 Nacos 且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --exclude-member \(address)，若它确属本集群则加上 --member \(address)") }
-  static var `knowsOnlyItself`: Bilingual { Bilingual("it knows only itself and does not say that it runs standalone; name every member with --member", "它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员") }
-  static var `separateServers`: Bilingual { Bilingual("it leads to several servers that each know only themselves; name every one with --member", "它指向多台各自只知道自己的服务端；请用 --member 给出每一台") }
   static var `noMemberAddress`: Bilingual { Bilingual("is not HOST[:PORT]", "不是 HOST[:PORT]") }
-  static func `excluded`(address: some CustomStringConvertible) -> Bilingual { Bilingual("The member \(address) was not asked.", "未询问成员 \(address)。") }
-  static func `onlyNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("Only these namespaces were read: \(names).", "只读取了以下命名空间：\(names)。") }
-  static func `createdNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("These namespaces were read: \(names). The nodes do not say whether clients use others.", "已读取以下命名空间：\(names)。节点没有说明客户端是否还使用其他命名空间。") }
-  static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("\(count) of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: \(names))", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：\(names)）") }
-  static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
-  static var `noMemberLists`: Bilingual { Bilingual("This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.", "该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。") }
-  static var `readOnlyOnce`: Bilingual { Bilingual("The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.", "注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。") }
-  static func `noConnections`(names: some CustomStringConvertible) -> Bilingual { Bilingual("The connections of \(names) could not be read, so dead instances that this release keeps would go unnoticed.", "无法读取 \(names) 的连接列表，因此发现不了该版本未清除的宕机实例。") }
 }
 
 enum StatusWords {
   static func `needsExpect`(option: some CustomStringConvertible) -> Bilingual { Bilingual("--\(option) needs --expect offline or --expect online", "--\(option) 需要与 --expect offline 或 --expect online 同用") }
   static var `onlyScreen`: Bilingual { Bilingual("--watch only shows the present state on the terminal", "--watch 只在终端上显示当前状态") }
-  static var `needsTerminal`: Bilingual { Bilingual("--watch needs a terminal; for a file or pipe, omit it or use 'nacoscope follow'", "--watch 需要终端；输出到文件或管道时请去掉该选项，或使用 'nacoscope follow'") }
   static var `needsPipe`: Bilingual { Bilingual("--watch cannot read logs from the keyboard; pipe them in, or name a directory", "--watch 无法从键盘读取日志；请通过管道传入，或指定目录") }
   static var `needsAddress`: Bilingual { Bilingual("--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline", "--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline") }
   static var `relativeUntil`: Bilingual { Bilingual("--until: for stdin, give a date and time such as '2026-05-20 21:24'", "--until：读取标准输入时请写明日期和时间，例如 '2026-05-20 21:24'") }
@@ -184,8 +70,6 @@ enum StatusWords {
   static func `notFollowed`(source: some CustomStringConvertible) -> Bilingual { Bilingual("--timeout follows only directories, plain log files, pipes and addresses, not '\(source)'; repeat the command without --timeout until it exits with 0", "--timeout 只能跟踪目录、未压缩的日志文件、管道和远程地址，无法跟踪 '\(source)'；请去掉 --timeout 并重复运行，直到退出状态为 0") }
   static var `noFormat`: Bilingual { Bilingual("is not a format of status; use txt, md or json", "无效：status 的格式为 txt、md 或 json") }
   static func `waiting`(reason: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason) Waiting up to \(seconds) s.", "\(reason)最多等待 \(seconds) 秒。") }
-  static var `oldLinesArriving`: Bilingual { Bilingual("old lines may still be arriving, so it may not show the present state; give a longer --timeout", "旧日志可能尚未传完，可能反映不了当前状态；请加大 --timeout") }
-  static func `notGrowing`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("none of its logs was written in the last \(seconds) s, so they may not show the present state", "最近 \(seconds) 秒内没有写入任何日志，可能反映不了当前状态") }
   static func `oldLogs`(time: some CustomStringConvertible) -> Bilingual { Bilingual("the logs end at \(time); the state may have changed since then", "日志止于 \(time)；此后状态可能已经改变") }
 }
 
@@ -336,18 +220,6 @@ enum ShortZones {
 "AEST": Self.`AEST`,] }
 }
 
-enum OutputWords {
-  static var `directory`: Bilingual { Bilingual("is a directory", "是目录") }
-  static var `noFile`: Bilingual { Bilingual("exists and is not a file; choose another name", "已存在，但不是文件：请换一个名称") }
-  static var `unreadable`: Bilingual { Bilingual("exists and cannot be read; choose another name", "已存在，但无法读取：请换一个名称") }
-  static func `log`(other: Bilingual) -> Bilingual { Bilingual("contains \(other.en)", "是\(other.zh)") }
-  static var `contains`: Bilingual { Bilingual("exists and is a Nacos log; choose another name", "已存在，内容是 Nacos 日志：请换一个名称") }
-  static func `isNot`(kind: Bilingual) -> Bilingual { Bilingual("is not \(kind.en)", "不是\(kind.zh)") }
-  static func `occupied`(content: Bilingual) -> Bilingual { Bilingual("exists and \(content.en); choose another name, or add --force", "已存在，内容\(content.zh)：请换一个名称，或加上 --force") }
-  static func `unwritable`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("cannot be written: \(reason)", "无法写入：\(reason)") }
-  static func `notWritten`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(path)' cannot be written: \(reason.en)", "'\(path)' 无法写入：\(reason.zh)") }
-}
-
 enum RuleListingWords {
   static var `rule`: Bilingual { Bilingual("rule", "规则") }
   static var `seeExplain`: Bilingual { Bilingual("Its cause and remedy: nacoscope explain 'LOG LINE'", "原因和处理办法：nacoscope explain '一行日志'") }
@@ -459,28 +331,4 @@ enum KindWords {
 "possible": Self.`possible`,
 "ruled-out": Self.`ruled-out`,
 "not-evaluable": Self.`not-evaluable`,] }
-}
-
-extension ToolOutputKind {
-  var words: Bilingual {
-    switch self {
-    case .report: Bilingual("a report", "报告")
-    case .reportData: Bilingual("a JSON report", "JSON 格式的报告")
-    case .trace: Bilingual("a trace", "trace 的结果")
-    case .status: Bilingual("a result of status", "status 的结果")
-    case .sync: Bilingual("a result of sync", "sync 的结果")
-    case .heartbeats: Bilingual("a result of heartbeats", "heartbeats 的结果")
-    case .events: Bilingual("a JSON export of events", "JSON 格式的事件")
-    case .eventTable: Bilingual("a CSV export of events", "CSV 格式的事件")
-    case .eventDatabase: Bilingual("a database of events", "事件数据库")
-    case .explanation: Bilingual("a result of explain", "explain 的结果")
-    case .review: Bilingual("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
-    case .archive: Bilingual("empty", "空的")
-    case .manifest: Bilingual("the manifest of collected logs", "所收集日志的清单")
-    case .pods: Bilingual("the stored status of the pods", "保存的 Pod 状态")
-    case .registry: Bilingual("the stored answers of the nodes", "保存的节点应答")
-    case .explanationData: Bilingual("a result of explain", "explain 的结果")
-    case .reviewData: Bilingual("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
-    }
-  }
 }

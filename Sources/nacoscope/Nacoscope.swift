@@ -1,9 +1,12 @@
 import Arguments
+import Console
 import Explaining
 import Export
+import Following
 import Input
-import Primitives
 import Outputs
+import Primitives
+import Remote
 
 /// The entry point: parses the arguments, runs one subcommand and exits with its status.
 @main
@@ -81,13 +84,15 @@ enum Nacoscope {
     }
     processEnvironment.mask = options.mask
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
+      let remote = options.remoteSettings(processEnvironment)
       if options.follows {
         // The copies must be removed after a signal too.
         processEnvironment.endGracefully()
         processEnvironment.endGracefullyOnHangup()
-        options.mirrors = try RemoteMirrors(options, processEnvironment)
+        options.mirrors = try RemoteMirrors(options.sources, remote, processEnvironment)
       } else {
-        (options.sources, options.pods) = try RemoteFetcher.sources(of: options, processEnvironment)
+        (options.sources, options.pods) = try RemoteFetcher.sources(
+          of: options.sources, remote, processEnvironment)
       }
     }
     defer { options.mirrors?.close() }
@@ -221,32 +226,4 @@ struct PatternCheckResult: Sendable {
   var failures: [Bilingual]
   /// Likely mistakes that do not fail the check.
   var warnings: [Bilingual] = []
-}
-
-/// The callbacks and settings of a `follow` run, used from one thread.
-struct FollowSession {
-  /// Passes a new, worsened, healed or retracted finding to programs, with its evidence, best first.
-  ///
-  /// Returns false if it was not printed because the program that reads stdout is slow or gone.
-  var reportChange: (FindingFeed.Message) -> Bool
-  /// Prints a message for people and sends it to the chats; returns false like `reportChange`.
-  var announce: (FollowMessage) -> Bool = { _ in true }
-  /// Prints a line that no receiver gets, if stdout is ready.
-  var printLine: (String) -> Void = { _ in }
-  /// Rewrites the `-o` files with the current report.
-  var publish: (Facts) -> Void
-  /// Whether the run should stop, because a signal arrived or stdout was closed.
-  ///
-  /// Call this at least once a second.
-  var shouldStop: () -> Bool
-  /// Receives a report before its changes are printed, for its time zone and summaries, and nil afterwards.
-  var setReport: (Diagnosis?) -> Void = { _ in }
-  /// Alerts the receivers that a connection is lost or, if the finding is healed, back.
-  var alertConnection: (Facts.Finding, ProblemTexts) -> Void = { _, _ in }
-  var dates: DateLines?
-  /// Sends alerts; nil without `--alert`.
-  var alarm: FollowAlerts?
-  /// The known issues, which reports list separately and other outputs suppress.
-  var known: [Facts.KnownIssue] = []
-  var processEnvironment: ProcessEnvironment
 }

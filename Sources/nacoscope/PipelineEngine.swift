@@ -1,17 +1,24 @@
 import Analysis
 import Arguments
+import Console
 import Detectors
 import Explaining
 import Export
+import Following
 import Input
+import NacosAPI
+import Outputs
 import Pipeline
 import Primitives
-import Outputs
+import Remote
 
 /// The production engine, which builds a `RunOptions` from the options and runs the pipeline.
 ///
 /// It has no state. It is a class so that tests can override `analyze` to share reports.
 class PipelineEngine: AnalysisEngine {
+  /// How long the start waits for the first copy of a slow node before it goes on with the others, in ms.
+  private static let startTimeoutMs: Int64 = 20_000
+
   var pcre2Version: String { Pattern.version }
 
   var rules: [CatalogEntry] { RuleCatalogEntries.all }
@@ -40,7 +47,7 @@ class PipelineEngine: AnalysisEngine {
     // A healthy instance has no finding or operation.
     plan.status =
       plan.status ?? (options.about ?? options.service).map { StatusQuery(what: InputText($0)) }
-    let answers = AnswerMerge(&plan, options, processEnvironment)
+    let answers = AnswerMerge(&plan, options.api, processEnvironment)
     var run = BatchRun(plan, patterns.plan)
     let report = readAll(&run, options, processEnvironment)
     answers?.monitor.loggedNamespaces = { [namespaces = run.namespaces] in namespaces }
@@ -51,7 +58,8 @@ class PipelineEngine: AnalysisEngine {
   func registry(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> Registry?
   {
-    guard let monitor = RegistryMonitor(options, processEnvironment) else { return nil }
+    guard let api = options.api else { return nil }
+    let monitor = RegistryMonitor(api, processEnvironment)
     let patterns = try load(options)
     var plan = try plan(options, processEnvironment, patterns)
     plan.sources.removeAll { $0.path == "-" }
@@ -82,7 +90,7 @@ class PipelineEngine: AnalysisEngine {
     let patterns = try loadValidated(options, session.processEnvironment)
     let plan = try plan(options, session.processEnvironment, patterns)
     if options.mirrors != nil, session.shouldStop() { return nil }
-    var loop = try FollowLoop(plan, patterns.plan, options, session)
+    var loop = try FollowLoop(plan, patterns.plan, session)
     while !loop.isOver {
       loop.step()
       if session.processEnvironment.reloads() {
@@ -111,7 +119,7 @@ class PipelineEngine: AnalysisEngine {
     let file = receivers.joined(separator: ", ")
     attemptReload(session, RunWords.reloaded(file: file), or: RunWords.oldAlerts) {
       () throws(UsageError) in
-      try alarm.reload(options)
+      try alarm.reload(session.settings)
     }
   }
 
@@ -135,15 +143,18 @@ class PipelineEngine: AnalysisEngine {
     let deadline = MonotonicClock.milliseconds + timeoutMs
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
-    let live = LiveSession(plan, patterns.plan, options, processEnvironment)
-    return WaitLoop(live: live, deadline: deadline) { processEnvironment.signal() != 0 }
+    let settings = options.followSettings(processEnvironment)
+    return WaitLoop(plan, patterns.plan, settings, processEnvironment, deadline: deadline)
       .run(until: isMet, onWait: onWait)
   }
 
   func watch(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
-    var loop = try WatchLoop(plan, patterns.plan, options, processEnvironment)
+    var loop = try WatchLoop(
+      plan, patterns.plan, options.followSettings(processEnvironment), processEnvironment,
+      OutputRenderer(options, processEnvironment).options(for: nil)
+    ) { options.cluster?.complete(&$0) }
     loop.run()
   }
 
@@ -326,7 +337,7 @@ class PipelineEngine: AnalysisEngine {
       return argument
     }
     if options.sources.allSatisfy({ RemoteSource.isAddress($0.location) }) {
-      plan.maxFetchedAgeMs = options.remoteMinutes(now: processEnvironment.now * 1_000) * 60_000
+      plan.maxFetchedAgeMs = options.remoteSettings(processEnvironment).maxAgeMinutes * 60_000
     }
     plan.sourceLocations = options.sources.map {
       Facts.Source(
@@ -334,7 +345,11 @@ class PipelineEngine: AnalysisEngine {
         location: InputText(processEnvironment.absolutePath($0.location)))
     }
     if let mirrors = options.mirrors {
-      mirrors.synchronize(deadline: LiveSession.startDeadline(options, processEnvironment)) {
+      let timeoutMs = options.status?.timeoutMs
+      // On a terminal, a login may need longer.
+      let isUnlimited = timeoutMs == nil && processEnvironment.errIsTerminal
+      let deadline = MonotonicClock.milliseconds + (timeoutMs ?? PipelineEngine.startTimeoutMs)
+      mirrors.synchronize(deadline: isUnlimited ? .max : deadline) {
         processEnvironment.signal() != 0
       }
       plan.setRemoteSources(mirrors.sources)
@@ -361,7 +376,7 @@ class PipelineEngine: AnalysisEngine {
     plan.until = options.until.map(PipelineEngine.bound)
     if plan.hasTimeOfDay, !options.follows {
       do throws(InputError) { try plan.spoolStreams(patterns.plan) } catch {
-        throw UsageError(RunWords.at(place: error.source, reason: error.words))
+        throw UsageError(ConsoleWords.at(place: error.source, reason: error.words))
       }
     }
     guard plan.settleTimes(patterns.plan) else { throw UsageError(RunWords.noDates) }

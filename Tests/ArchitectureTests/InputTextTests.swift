@@ -38,7 +38,7 @@ struct InputTextTests {
   @Test("No logic reads English")
   func english() throws {
     let localisation = "/Bilingual. /Language. GeneratePatterns/ Documents/Messages/"
-    let defaults = "/RenderOptions. /Options. /AlertReceiver. /Completion."
+    let defaults = "/RenderOptions. /ProcessEnvironment. /AlertReceiver. /Completion."
     let writers =
       "/JSONWriter. /EventDatabase. /AlertChange. /CatalogCommand. /YamlFile. /LineFormat."
     #expect(

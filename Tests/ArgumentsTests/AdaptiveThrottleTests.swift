@@ -1,6 +1,6 @@
 import Testing
 
-@testable import nacoscope
+@testable import Following
 
 @Suite("A throttle keeps a task within its share of the time")
 struct AdaptiveThrottleTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import nacoscope
+@testable import Following
 
 @Suite("An alarm does not wait for the budget of reports")
 struct AlarmPaceTests {

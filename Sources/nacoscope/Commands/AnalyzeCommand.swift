@@ -1,8 +1,10 @@
-import Detectors
-import Primitives
 import Arguments
+import Console
+import Detectors
+import Following
 import Glibc
 import Outputs
+import Primitives
 
 /// `nacoscope [analyze] SOURCE…`: read everything, write the report.
 enum AnalyzeCommand {
@@ -117,37 +119,18 @@ enum FollowCommand {
     var writing = ReportWriter(options, processEnvironment)
     let known = try KnownIssuesFile.entries(options.knownFile, rules: engine.rules.map(\.id))
     var knownWarnings = KnownIssueWarnings(options: options)
-    let alarm = try FollowAlerts(options, processEnvironment)
-    let dates = DateLines(options, processEnvironment)
-    let output = FollowOutput(options, processEnvironment)
-    let session = FollowSession(
-      reportChange: { one in
-        guard
-          !options.writesJSONLines
-            || output.offer(writing.rendering.line(one))
-        else { return false }
-        alarm?.enqueue(one, writing.rendering)
-        return true
-      },
-      announce: { message in
-        if !options.writesJSONLines { dates?.print(message.day) }
-        guard
-          options.writesJSONLines || output.offer(message.text(writing.rendering.options(for: nil)))
-        else { return false }
-        alarm?.enqueue(message, writing.rendering.options)
-        return true
-      },
-      printLine: { _ = output.offer($0) },
-      publish: { report in
-        var report = report
-        options.cluster?.complete(&report)
-        knownWarnings.warn(report, isLast: false, processEnvironment)
-        _ = writing.write(Diagnosis(report), toStandardOutput: false, isKept: true)
-      },
-      shouldStop: { processEnvironment.signal() != 0 || output.endsRun },
-      setReport: { writing.rendering.setReport($0) },
-      alertConnection: { alarm?.enqueue(connection: $0, $1, writing.rendering) },
-      dates: dates, alarm: alarm, known: known, processEnvironment: processEnvironment)
+    let settings = options.followSettings(processEnvironment)
+    let output = FollowOutput(settings, processEnvironment)
+    var session = try FollowSession(
+      settings, processEnvironment, printingTo: output, as: writing.rendering.options(for: nil),
+      alertingAs: writing.rendering.options
+    ) { report in
+      var report = report
+      options.cluster?.complete(&report)
+      knownWarnings.warn(report, isLast: false, processEnvironment)
+      _ = writing.write(Diagnosis(report), toStandardOutput: false, isKept: true)
+    }
+    session.known = known
     guard var report = try engine.follow(options, session) else {
       processEnvironment.printMessage(RunWords.stoppedEarly)
       return [SIGINT, SIGHUP].contains(processEnvironment.signal()) ? .interrupted : .finished

@@ -1,7 +1,8 @@
 import Analysis
 import Arguments
-import Primitives
+import Console
 import Outputs
+import Primitives
 
 /// `nacoscope patterns|rules list|show`: prints a table of all entries, or one entry in full.
 struct CatalogCommand {

@@ -1,8 +1,11 @@
 import Analysis
 import Arguments
+import Console
 import Input
-import Primitives
+import NacosAPI
 import Outputs
+import Primitives
+import Remote
 
 /// `nacoscope collect SOURCE… -o FILE.tar.gz`: keeps the logs in one archive, with a manifest.
 enum CollectCommand {
@@ -19,9 +22,9 @@ enum CollectCommand {
       let logs = try LogArchiveWriter(
         found, redacts: options.redacts, place: processEnvironment.spoolLocation,
         now: processEnvironment.now)
-      for one in logs.errors { say(RunWords.at(place: one.source, reason: one.words)) }
+      for one in logs.errors { say(ConsoleWords.at(place: one.source, reason: one.words)) }
       for one in registry?.failures ?? [] {
-        say(RunWords.at(place: one.source, reason: one.reason))
+        say(ConsoleWords.at(place: one.source, reason: one.reason))
       }
       if let registry { try logs.add(registry.json, as: LogArchiveWriter.registry) }
       if let pods = options.pods { try logs.add(pods.json, as: LogArchiveWriter.pods) }
@@ -30,7 +33,7 @@ enum CollectCommand {
       let hasLogs = !found.nodes.isEmpty || found.skipped.contains { $0.reason == .clientLog }
       guard hasLogs || hasOutage || !found.registries.isEmpty || registry?.members.isEmpty == false
       else {
-        processEnvironment.printError(FetchWords.nothingCollected)
+        processEnvironment.printError(RunWords.nothingCollected)
         return .incomplete
       }
       let packed = try logs.finish(manifest: manifest(logs, options, processEnvironment))
@@ -40,13 +43,13 @@ enum CollectCommand {
           throw OutputError(path: file.path, number: error.number)
         }
       }
-      processEnvironment.announce(file, options)
-      if registry != nil { say(APIWords.collected(file: LogArchiveWriter.registry)) }
-      if options.pods != nil { say(FetchWords.podsCollected(file: LogArchiveWriter.pods)) }
+      processEnvironment.announce(file, options.verbosity, asLink: options.colours)
+      if registry != nil { say(RunWords.answersCollected(file: LogArchiveWriter.registry)) }
+      if options.pods != nil { say(RunWords.podsCollected(file: LogArchiveWriter.pods)) }
       if hasLogs {
         let count = logs.members.count - (registry == nil ? 0 : 1) - (options.pods == nil ? 0 : 1)
-        say(FetchWords.collected(packed: count, others: logs.excluded.count))
-        if !options.redacts { say(FetchWords.secrets) }
+        say(RunWords.collected(packed: count, others: logs.excluded.count))
+        if !options.redacts { say(RunWords.secrets) }
       }
       let isComplete = isWhole && logs.errors.isEmpty && registry?.isComplete != false
       return isComplete ? .finished : .incomplete

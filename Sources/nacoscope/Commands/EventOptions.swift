@@ -1,9 +1,11 @@
 import Analysis
 import Arguments
+import Console
 import Glibc
 import Input
 import Pipeline
 import Primitives
+import Remote
 
 /// The validated options specific to `events`.
 struct EventOptions: Sendable {
@@ -41,7 +43,7 @@ struct EventOptions: Sendable {
 
   /// Validates the options and checks that the output would not overwrite one of `sources`.
   /// - Throws: `UsageError` for the first invalid option.
-  init(_ parsed: ParsedArguments, sources: [Options.Source]) throws(UsageError) {
+  init(_ parsed: ParsedArguments, sources: [GivenSource]) throws(UsageError) {
     about = parsed.text("about")
     filter.nodes = Set(parsed.all("node"))
     for word in parsed.all("kind") { filter.kinds.insert(try EventOptions.kind(word)) }

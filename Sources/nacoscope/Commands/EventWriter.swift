@@ -1,7 +1,8 @@
+import Console
 import Export
 import Glibc
-import Primitives
 import Outputs
+import Primitives
 
 /// Streams events to stdout, or to a file that appears only once it is complete.
 final class EventWriter {

@@ -1,9 +1,10 @@
-import Primitives
-import Pipeline
 import Analysis
 import Arguments
+import Console
 import Diagnosis
 import Glibc
+import Pipeline
+import Primitives
 
 /// `nacoscope events SOURCE…`: every event in order, as JSON lines, CSV or an SQLite file.
 enum EventsCommand {
@@ -35,7 +36,9 @@ enum EventsCommand {
     let isWritten = writing.finish(outcome)
     AnalyzeCommand.printInputProblems(outcome.report, options, processEnvironment)
     if options.verbosity != .quiet {
-      if isWritten, let file = events.file { processEnvironment.announce(file, options) }
+      if isWritten, let file = events.file {
+        processEnvironment.announce(file, options.verbosity, asLink: options.colours)
+      }
       if count == 0 { printActiveFilters(options, events, processEnvironment) }
       printRoutineCounts(outcome, processEnvironment)
     }

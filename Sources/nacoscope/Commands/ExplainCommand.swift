@@ -1,8 +1,9 @@
+import Arguments
+import Console
 import Explaining
 import Input
 import Outputs
 import Primitives
-import Arguments
 
 /// `nacoscope explain LINE|FILE:LINE|-`: what each record means, or why no pattern matches.
 enum ExplainCommand {

@@ -1,8 +1,10 @@
 import Analysis
 import Arguments
+import Console
 import Detectors
 import Input
 import Primitives
+import Remote
 
 /// `nacoscope help [COMMAND]`, `--help`, and the hint shown when there are no arguments.
 enum HelpCommand {
@@ -117,7 +119,7 @@ enum CompletionNames {
   ) -> [Completion.Candidate] {
     var found: [Completion.Candidate] = []
     for word in typed where !word.hasPrefix("-") {
-      let source = Options.Source(word, exists: processEnvironment.exists)
+      let source = GivenSource(word, exists: processEnvironment.exists)
       let folder = Path(source.location)
       let folders = (SmallFile.names(in: folder) ?? []).sorted().filter {
         SmallFile.names(in: folder.appending($0)) != nil

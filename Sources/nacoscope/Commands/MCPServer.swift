@@ -1,8 +1,10 @@
 import Arguments
+import Console
 import Input
 import JSON
-import Primitives
+import NacosAPI
 import Outputs
+import Primitives
 import Synchronization
 
 /// `nacoscope mcp DIR…`: an MCP server on stdin and stdout that reads only the given directories and addresses.

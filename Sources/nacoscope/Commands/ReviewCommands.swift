@@ -1,9 +1,10 @@
-import Detectors
 import Arguments
+import Console
+import Detectors
 import Glibc
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 /// `nacoscope verify REPORT`: checks that the log lines cited in a report are unchanged.
 enum VerifyCommand {
@@ -65,7 +66,7 @@ enum ReportFile {
       }
     } catch {
       processEnvironment.printError(
-        RunWords.unreadable(path: file, reason: SystemCalls.message(error.number)))
+        ConsoleWords.unreadable(path: file, reason: SystemCalls.message(error.number)))
     }
     return nil
   }

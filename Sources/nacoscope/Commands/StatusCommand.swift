@@ -1,7 +1,10 @@
 import Arguments
+import Console
+import Following
 import Glibc
-import Primitives
 import Outputs
+import Primitives
+import Remote
 
 /// `nacoscope status SOURCE… [WHAT]`: which nodes and consumers list which instances at the end of the logs.
 enum StatusCommand {

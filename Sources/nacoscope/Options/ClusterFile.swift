@@ -1,8 +1,11 @@
 import Analysis
 import Arguments
+import Console
 import Input
-import Primitives
+import NacosAPI
 import Outputs
+import Primitives
+import Remote
 
 /// The `--cluster` file, which lists a cluster's nodes and their log sources.
 ///
@@ -113,15 +116,15 @@ extension Options {
     guard let path else { return }
     let file = try ClusterFile(path)
     cluster = file
-    sources += file.sources.map { Source(node: nil, location: $0, typed: "") }
+    sources += file.sources.map { GivenSource(node: nil, location: $0, typed: "") }
     for node in file.nodes {
-      sources += node.sources.map { Source(node: node.name, location: $0, typed: "") }
+      sources += node.sources.map { GivenSource(node: node.name, location: $0, typed: "") }
     }
     let zones = [(node: nil, name: file.zone)] + file.nodes.map { (node: $0.name, name: $0.zone) }
     for (node, name) in zones {
       guard let name, !self.zones.contains(where: { $0.node == node }) else { continue }
       do throws(UsageError) { try addZone(name, of: node, processEnvironment) } catch {
-        throw UsageError(RunWords.at(place: path, reason: error.message))
+        throw UsageError(ConsoleWords.at(place: path, reason: error.message))
       }
     }
     try Options.checkTargets(files, sources)

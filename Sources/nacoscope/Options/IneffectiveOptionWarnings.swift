@@ -1,9 +1,11 @@
 import Arguments
+import Console
 import Detectors
 import Diagnosis
 import Glibc
 import Pipeline
 import Primitives
+import Remote
 
 /// Warns about options that are valid but have no effect on this run.
 enum IneffectiveOptionWarnings {
@@ -117,21 +119,22 @@ enum IneffectiveOptionWarnings {
       + options.clocks.map { ("--clock", $0.node) }
       + (options.events?.filter.nodes.sorted() ?? []).map { ("--node", $0) }
     for (option, name) in named where !nodes.contains(name) {
-      let list = Language.list(nodes.prefix(maxListedNodes).map { "'\($0)'" })
-      let (others, count) = (nodes.count - maxListedNodes, nodes.count)
-      let there =
-        nodes.isEmpty
-        ? Bilingual("")
-        : others > 0
-          ? IneffectiveWords.someNodes(list: list, others: others, count: count)
-          : IneffectiveWords.nodes(list: list)
       let effect: Bilingual =
         option == "--node" ? IneffectiveWords.findsNothing : IneffectiveWords.hasNoEffect
       processEnvironment.printMessage(
         SpellingSuggestion.text(
-          IneffectiveWords.noSuchNode(option: option, effect: effect, name: name, there: there),
+          IneffectiveWords.noSuchNode(
+            option: option, effect: effect, name: name, there: list(nodes)),
           SpellingSuggestion.name(to: name, in: nodes)))
     }
+  }
+
+  private static func list(_ nodes: [String]) -> Bilingual {
+    guard !nodes.isEmpty else { return Bilingual("") }
+    let list = Language.list(nodes.prefix(maxListedNodes).map { "'\($0)'" })
+    let others = nodes.count - maxListedNodes
+    guard others > 0 else { return IneffectiveWords.nodes(list: list) }
+    return IneffectiveWords.someNodes(list: list, others: others, count: nodes.count)
   }
 
   private static let maxListedNodes = 12

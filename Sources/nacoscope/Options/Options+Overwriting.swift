@@ -1,12 +1,14 @@
 import Arguments
+import Console
 import Input
 import Primitives
+import Remote
 
 extension Options {
   /// These options with other sources.
   func reading(_ paths: [String]) -> Options {
     var options = self
-    options.sources = paths.map { Source(node: nil, location: $0, typed: $0) }
+    options.sources = paths.map { GivenSource(node: nil, location: $0, typed: $0) }
     return options
   }
 

@@ -1,9 +1,12 @@
+import Arguments
+import Console
 import Detectors
 import Input
-import Pipeline
-import Arguments
-import Primitives
+import NacosAPI
 import Outputs
+import Pipeline
+import Primitives
+import Remote
 
 extension Options {
   /// Validates the parsed command line.
@@ -78,12 +81,12 @@ extension Options {
       return
     default: return
     }
-    sources = operands.map { Source($0, exists: processEnvironment.exists) }
+    sources = operands.map { GivenSource($0, exists: processEnvironment.exists) }
   }
 
   /// Whether an operand is standard input, an existing path or a remote address.
   private static func isSource(_ word: String, exists: (String) -> Bool) -> Bool {
-    let location = Source(word, exists: exists).location
+    let location = GivenSource(word, exists: exists).location
     return location == "-" || exists(location) || location.contains("://")
   }
 
@@ -107,7 +110,8 @@ extension Options {
   ) throws(UsageError) {
     let paths = parsed.all("output")
     let areJSON = !paths.isEmpty && paths.allSatisfy { ReportFormat(extensionOf: $0) == .json }
-    let given = parsed.text("format") ?? (parsed.isOn("brief") ? areJSON ? "json" : "brief" : nil)
+    let briefFormat = areJSON ? "json" : "brief"
+    let given = parsed.text("format") ?? (parsed.isOn("brief") ? briefFormat : nil)
     let isBriefJSON = parsed.isOn("brief") && given == "json" && parsed.command.name == "analyze"
     if parsed.isOn("brief"), let given, given != "brief", !isBriefJSON {
       let other = parsed.text("format").map { "--format \($0)" } ?? "-o \(paths[0])"
@@ -121,8 +125,11 @@ extension Options {
     if hasAppendix, showsAll == true {
       throw .conflict("--all", "--appendix", RefusalWords.oneFormat)
     }
-    if showsAll == true { try Options.requireShortAnswer(parsed) }
-    let word = writesJSONLines ? nil : showsAll == true ? "brief" : given
+    var word = writesJSONLines ? nil : given
+    if showsAll == true {
+      try Options.requireShortAnswer(parsed)
+      word = "brief"
+    }
     let format = isBriefJSON ? .briefJSON : word.flatMap { ReportFormat(word: $0) }
     if parsed.command.words.first == "events" {
       events = try EventOptions(parsed, sources: sources)
@@ -152,7 +159,8 @@ extension Options {
     } else {
       try readTableOutputs(paths)
     }
-    try Options.checkTargets(files, sources + reports.map { Source($0, exists: { _ in true }) })
+    try Options.checkTargets(
+      files, sources + reports.map { GivenSource($0, exists: { _ in true }) })
     if let word = parsed.text("fail-on") { failOn = Severity(rawValue: word) }
     if parsed.text("mask") == "addresses" { mask = AddressMask() }
     redacts = !parsed.isOff("redact")
@@ -231,11 +239,11 @@ extension Options {
           isEventFile
             ? RefusalWords.eventFile(endings: endings) : RefusalWords.noExtension(endings: endings))
       }
+      let ofFile = (refined ? format : inferred ?? format) ?? .markdown
       outputs.append(
         path == "-"
           ? OutputDestination(path: nil, format: onStandardOutput)
-          : OutputDestination(
-            path: path, format: (refined ? format : inferred ?? format) ?? .markdown))
+          : OutputDestination(path: path, format: ofFile))
     }
     if !used, let format, let first = paths.first {
       throw .conflict("--format \(format.rawValue)", "-o \(first)", RefusalWords.otherExtension)
@@ -272,7 +280,7 @@ extension Options {
 
   private mutating func readArchive(_ paths: [String]) throws(UsageError) {
     guard paths.count == 1, [".tar.gz", ".tgz"].contains(where: paths[0].hasSuffix) else {
-      throw UsageError(FetchWords.noArchive)
+      throw UsageError(RunWords.noArchive)
     }
     outputs = [OutputDestination(path: paths[0], format: .text, kind: .archive)]
   }
@@ -365,7 +373,8 @@ extension Options {
     if parsed.isOn("quiet"), parsed.isOn("verbose") {
       throw .conflict("-q", "-v", RefusalWords.quietAndVerbose)
     }
-    verbosity = parsed.isOn("quiet") ? .quiet : parsed.isOn("verbose") ? .verbose : .normal
+    if parsed.isOn("quiet") { verbosity = .quiet }
+    if parsed.isOn("verbose") { verbosity = .verbose }
     let progress = parsed.text("progress") ?? "auto"
     let automatic = processEnvironment.errIsTerminal && verbosity != .quiet
     showsProgress =
@@ -386,7 +395,7 @@ extension Options {
   var files: [OutputFile] { outputs.compactMap { $0.file(forces: forces) } }
 
   /// Checks before any work that the output files are writable, distinct and not among the inputs.
-  static func checkTargets(_ files: [OutputFile], _ sources: [Source]) throws(UsageError) {
+  static func checkTargets(_ files: [OutputFile], _ sources: [GivenSource]) throws(UsageError) {
     for (index, file) in files.enumerated() {
       if sources.contains(where: {
         $0.location != "-" && !file.isSpecial && file.isSame(as: $0.location)
@@ -428,14 +437,12 @@ extension Options {
   }
 }
 
-extension Options.Source {
+extension GivenSource {
   /// Parses a `[NODE=]LOCATION` operand.
   ///
   /// An existing path is never split, even if it contains `=`.
   init(_ typed: String, exists: (String) -> Bool) {
-    self.typed = typed
     let parts = exists(typed) ? nil : Options.split(typed)
-    node = parts?.node
-    location = parts?.rest ?? typed
+    self.init(node: parts?.node, location: parts?.rest ?? typed, typed: typed)
   }
 }

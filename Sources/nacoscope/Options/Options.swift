@@ -1,19 +1,22 @@
-import Detectors
-import Pipeline
 import Arguments
+import Console
+import Detectors
 import Glibc
 import Input
-import Primitives
+import NacosAPI
 import Outputs
+import Pipeline
+import Primitives
+import Remote
 
 /// The validated command-line options.
 ///
 /// The engine turns them into the pipeline's `RunOptions`. Times are in milliseconds.
 struct Options {
   /// The operands that are sources, as typed: `[NODE=]LOCATION`.
-  var sources: [Source] = []
+  var sources: [GivenSource] = []
   /// The `nacos://` sources, which are not among `sources`; nil if there are none.
-  var api: APIOptions?
+  var api: APISettings?
   /// Whether the command follows its sources as they change.
   var follows = false
   /// The growing copies of the remote sources; nil unless a command follows some.
@@ -107,26 +110,6 @@ struct Options {
   var colours = false
   var verbosity = Verbosity.normal
 
-  enum Verbosity: Sendable {
-    /// Errors only.
-    case quiet
-    /// Errors and input problems.
-    case normal
-    /// Errors, input problems and details of the logs that were read.
-    case verbose
-  }
-
-  struct Source: Sendable {
-    /// The node name given for this source, if any.
-    var node: String?
-    /// A directory, file, remote address or `-` (stdin).
-    var location: String
-    var typed: String
-    /// The archive fetched for a remote source; `failure` explains why it is incomplete, if it is.
-    var copy: TemporaryFile?
-    var failure: String?
-  }
-
   /// Derives the address mask from the logs and resolves pseudonyms in the arguments.
   ///
   /// This lets users query the names that they see in masked output.
@@ -140,6 +123,7 @@ struct Options {
     subject = subject.map(mask.reveal)
     about = about.map(mask.reveal)
     status?.reveal(mask)
+    if let expectation = status?.expectation { api?.check?.expectation = expectation }
     if var asked = events {
       asked.about = asked.about.map(mask.reveal)
       asked.filter.nodes = Set(asked.filter.nodes.map(mask.reveal))
@@ -172,24 +156,6 @@ extension Options {
         }
       }
     }
-  }
-}
-
-extension Language {
-  /// The language of a run: that of `--lang`, else that of the environment.
-  ///
-  /// Uses the raw arguments, so that parsing errors are localised too. An invalid `--lang` is ignored here.
-  ///
-  /// Source: setlocale(3): LC_ALL, then LC_MESSAGES, then LANG; empty is unset.
-  init(_ words: [String], _ environment: (String) -> String?) {
-    let options = words.prefix { $0 != "--" }
-    let attached = options.filter { $0.hasPrefix("--lang=") }.map { $0.dropFirst("--lang=".count) }
-    let next = zip(options, options.dropFirst()).filter { $0.0 == "--lang" }.map { $0.1[...] }
-    let typed = (attached + next).lazy.compactMap { word in
-      Language(rawValue: String(word.lowercased().prefix { $0.isLetter }))
-    }
-    let names = ["LC_ALL", "LC_MESSAGES", "LANG"].lazy.compactMap(environment)
-    self = typed.first ?? names.first { !$0.isEmpty }.map { Language(locale: $0) } ?? .en
   }
 }
 

@@ -1,7 +1,10 @@
-import Primitives
 import Arguments
+import Console
+import Following
 import Input
 import Outputs
+import Primitives
+import Remote
 
 /// The validated options of `status`.
 struct StatusOptions: Sendable {
@@ -40,7 +43,7 @@ struct StatusOptions: Sendable {
   }
 
   /// Rejects sources that `--timeout` cannot follow, or that a relative `--until` cannot read twice.
-  func check(_ sources: [Options.Source], until: TimeArgument?) throws(UsageError) {
+  func check(_ sources: [GivenSource], until: TimeArgument?) throws(UsageError) {
     if case .before = until, sources.contains(where: { $0.location == "-" }) {
       throw UsageError(StatusWords.relativeUntil)
     }
@@ -60,7 +63,7 @@ struct StatusOptions: Sendable {
   {
     guard isWatching else { return }
     guard processEnvironment.outIsTerminal, processEnvironment.environment("TERM") != "dumb" else {
-      throw UsageError(StatusWords.needsTerminal)
+      throw UsageError(FollowWords.needsTerminal)
     }
     if options.readsStandardInput, processEnvironment.inIsTerminal {
       throw UsageError(StatusWords.needsPipe)

@@ -1,4 +1,5 @@
 import Arguments
+import Console
 import Input
 import Primitives
 
@@ -73,4 +74,9 @@ enum ZoneArgument {
     }
     return names.sorted()
   }
+}
+
+extension ProcessEnvironment {
+  /// The directory of the time zone database.
+  var zoneDirectory: String { environment("TZDIR") ?? ZoneArgument.directory }
 }

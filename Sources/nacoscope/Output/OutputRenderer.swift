@@ -1,7 +1,7 @@
-import Primitives
-import Alerts
+import Console
 import Explaining
 import Outputs
+import Primitives
 
 /// Renders findings, traces and explanations with the user's output options.
 ///
@@ -11,10 +11,6 @@ struct OutputRenderer {
   var options = RenderOptions()
   /// The render options for stdout.
   private var stdoutOptions = RenderOptions()
-  /// A report that contains only the nodes, from which `follow` takes the time zone for printing times.
-  var zones = Facts()
-  /// The summaries of the report whose changes `follow` is printing.
-  private var summaries: AlertSummaries?
   private let writesJSONLines: Bool
 
   /// Combines the redaction, masking and colour options with the language and terminal of the process.
@@ -33,36 +29,6 @@ struct OutputRenderer {
 
   /// The render options for an output path, or for stdout if it is nil.
   func options(for output: String?) -> RenderOptions { output == nil ? stdoutOptions : options }
-
-  /// Sets the report whose changes follow; nil releases it.
-  mutating func setReport(_ diagnosis: Diagnosis?) {
-    if let diagnosis { zones.nodes = diagnosis.facts.nodes }
-    summaries = diagnosis.map { AlertSummaries($0, options) }
-  }
-
-  /// One change of a finding as a JSON line.
-  func line(_ message: FindingFeed.Message) -> String {
-    let finding = message.finding
-    return FindingChangeJSON.line(
-      finding, finding.texts, message.change, message.evidence,
-      summary: summaries?.summary(for: finding.id), options)
-  }
-
-  /// Converts a change of a finding to an alert.
-  func alert(
-    _ finding: Facts.Finding, _ texts: ProblemTexts, _ change: FindingChange,
-    _ evidence: [Facts.Evidence],
-    withLine: Bool
-  ) -> AlertChange {
-    let summary = summaries?.summary(for: finding.id)
-    let line =
-      withLine
-      ? FindingChangeJSON.line(finding, texts, change, evidence, summary: summary, options) : ""
-    var alert = AlertChange(finding, texts, change, line: Array(line.utf8), Redactor(options))
-    alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
-    alert.summary = summary
-    return alert
-  }
 
   /// Renders the output of `trace`: the short answer about the subject, followed by the table.
   /// - Complexity: O(rows)

@@ -1,5 +1,6 @@
-import Primitives
+import Console
 import Outputs
+import Primitives
 
 struct ReportWriter {
   private let options: Options
@@ -72,7 +73,7 @@ struct ReportWriter {
       do throws(OutputError) {
         try file.replace(isRepeated: hasWritten) { render(output, $0) }
         failed[file.path] = nil
-        if !isKept { processEnvironment.announce(file, options) }
+        if !isKept { processEnvironment.announce(file, options.verbosity, asLink: options.colours) }
       } catch {
         if failed[file.path] != error.message { processEnvironment.printError(error.message) }
         failed[file.path] = error.message

@@ -1,10 +1,12 @@
 import Arguments
 import Foundation
 import Input
-import Primitives
 import Outputs
+import Primitives
 import Testing
 
+@testable import Console
+@testable import Remote
 @testable import nacoscope
 
 @Suite("Chinese command-line output")
@@ -110,7 +112,7 @@ struct ChineseTests {
         nearest: nil)
     ) {
       try Options.checkTargets(
-        [OutputFile(file, .report)], [Options.Source(file, exists: { _ in true })])
+        [OutputFile(file, .report)], [GivenSource(file, exists: { _ in true })])
     }
   }
 

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import Console
 @testable import nacoscope
 
 @Suite("An option without effect causes a warning, not an error")

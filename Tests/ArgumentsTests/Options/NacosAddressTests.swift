@@ -1,6 +1,6 @@
 import Testing
 
-@testable import nacoscope
+@testable import NacosAPI
 
 @Suite("Other spellings of a server's address")
 struct NacosAddressTests {

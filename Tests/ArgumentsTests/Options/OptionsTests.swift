@@ -1,9 +1,11 @@
-import Detectors
 import Arguments
-import Primitives
+import Detectors
 import Outputs
+import Primitives
 import Testing
 
+@testable import Console
+@testable import Remote
 @testable import nacoscope
 
 @Suite("Arguments are validated and converted to typed options")

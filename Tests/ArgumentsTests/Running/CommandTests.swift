@@ -5,7 +5,9 @@ import Primitives
 import Synchronization
 import Testing
 
+@testable import Console
 @testable import Diagnosis
+@testable import Following
 @testable import Outputs
 @testable import nacoscope
 

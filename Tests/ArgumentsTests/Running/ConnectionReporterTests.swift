@@ -4,7 +4,8 @@ import Primitives
 import Testing
 
 @testable import Diagnosis
-@testable import nacoscope
+@testable import Following
+@testable import Remote
 
 @Suite("Messages about lost connections")
 struct ConnectionReporterTests {

@@ -1,8 +1,9 @@
-import Glibc; import Primitives
+import Glibc
 import Input
+import Primitives
 import Testing
 
-@testable import nacoscope
+@testable import Console
 
 extension OutputFile {
   fileprivate func replace(with bytes: [UInt8]) throws(OutputError) {

@@ -1,9 +1,9 @@
 import Foundation
-import ProcessSupport
 import Glibc
+import ProcessSupport
 import Testing
 
-@testable import nacoscope
+@testable import Console
 
 @Suite("The built tool behaves as a process should")
 struct ProcessTests {

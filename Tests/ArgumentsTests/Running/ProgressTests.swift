@@ -1,6 +1,6 @@
+import Outputs
 import Pipeline
 import Primitives
-import Outputs
 import Testing
 
 @testable import nacoscope

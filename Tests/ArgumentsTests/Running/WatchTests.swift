@@ -1,6 +1,8 @@
 import Outputs
 import Testing
 
+@testable import Console
+@testable import Following
 @testable import nacoscope
 
 @Suite("status --watch")

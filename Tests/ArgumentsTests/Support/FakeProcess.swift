@@ -1,15 +1,17 @@
 import Arguments
 import Export
 import Input
-import Primitives
 import Outputs
+import Primitives
 import Synchronization
 
+@testable import Console
 @testable import Explaining
+@testable import Following
 @testable import nacoscope
 
 /// Swift Testing has a type of the same name.
-typealias Status = nacoscope.ExitStatus
+typealias Status = Console.ExitStatus
 
 /// Provides a fake `ProcessEnvironment` and records its stdout and stderr.
 final class FakeProcess: Sendable {

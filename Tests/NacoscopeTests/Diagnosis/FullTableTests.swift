@@ -2,11 +2,12 @@ import Analysis
 import Detectors
 import Foundation
 import Input
-import Primitives
 import Outputs
+import Primitives
 import Sweeps
 import Testing
 
+@testable import Console
 @testable import Pipeline
 @testable import nacoscope
 

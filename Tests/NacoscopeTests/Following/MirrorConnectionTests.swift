@@ -2,7 +2,8 @@ import Foundation
 import Input
 import Testing
 
-@testable import nacoscope
+@testable import Console
+@testable import Remote
 
 @Suite("Connections to remote nodes", .waits)
 struct MirrorConnectionTests {
@@ -17,7 +18,8 @@ struct MirrorConnectionTests {
     try FileManager.default.createDirectory(at: logs, withIntermediateDirectories: true)
     let connection = MirrorConnection(
       try #require(RemoteSource("k8s://prod/\(pod)\(folder.path)")),
-      try LogMirror(root: Path("\(folder.path)/\(pod)"), maxBytes: 1 << 20), Options(), environment)
+      try LogMirror(root: Path("\(folder.path)/\(pod)"), maxBytes: 1 << 20), RemoteSettings(),
+      environment)
     connection.command = {
       ["sh", "-c", #"cd "$0"; echo $$ >pid; \#(login); exec "$@""#, folder.path]
         + $0.mirrorCommand(mayAsk: $1).suffix(6)
@@ -92,8 +94,8 @@ struct MirrorConnectionTests {
   @Test("pods are skipped, added, given up and resumed as the pod list changes")
   func pods() throws {
     try ScratchDirectory.with { folder in
-      let source = Options.Source("k8s://prod/*", exists: { _ in false })
-      let address = try MirroredAddress(source, Options(), environment)
+      let source = GivenSource(node: nil, location: "k8s://prod/*", typed: "")
+      let address = try MirroredAddress(source, RemoteSettings(), environment)
       func list(_ names: String..., now: Int64) -> [String] {
         let pods = address.remote.pods(in: names.map { "pod/\($0)\n" }.joined())
         return address.update(pods: pods, now: now).map(\.name)

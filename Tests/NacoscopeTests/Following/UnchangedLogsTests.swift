@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import nacoscope
+@testable import Following
 
 @Suite("follow with --state on logs that have not changed")
 struct UnchangedLogsTests {

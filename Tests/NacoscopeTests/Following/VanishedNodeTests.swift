@@ -5,7 +5,8 @@ import Pipeline
 import Primitives
 import Testing
 
-@testable import nacoscope
+@testable import Console
+@testable import Following
 
 /// Replays a healthy cluster, of which a directory is moved away for a while.
 private final class VanishingReplay {
@@ -29,7 +30,7 @@ private final class VanishingReplay {
       words: [], environment: { _ in nil }, out: { _ in true }, err: { _ in })
     var plan = RunOptions()
     plan.sources = [SourceArgument(node: nil, path: target.path)]
-    let live = LiveSession(plan, Analysis.patterns, Options(), environment)
+    let live = LiveSession(plan, Analysis.patterns, FollowSettings(), environment)
     var reporter = ConnectionReporter(
       FollowSession(
         reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },

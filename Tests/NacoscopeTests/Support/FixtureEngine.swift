@@ -3,6 +3,7 @@ import Foundation
 import Input
 import Outputs
 
+@testable import Console
 @testable import nacoscope
 
 /// The program's engine, which analyses a fixture only once for all commands that merely present it differently.

@@ -4,6 +4,7 @@ import ProcessSupport
 import Sweeps
 import Synchronization
 
+@testable import Console
 @testable import nacoscope
 
 /// Runs a nacoscope command in the test process, or a program as a subprocess.
