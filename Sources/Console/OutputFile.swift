@@ -70,10 +70,9 @@ package struct OutputFile: Sendable {
   /// The file mode; nil if the file does not exist.
   var mode: mode_t? { OutputFile.fileStatus(of: target)?.st_mode }
   /// The size in bytes; nil if the file does not exist.
-  package var size: Int64? { OutputFile.fileStatus(of: target).map { Int64($0.st_size) } }
-  /// Whether the target is a device, pipe or socket.
+  var size: Int64? { OutputFile.fileStatus(of: target).map { Int64($0.st_size) } }
   package var hasContent: Bool { !isSpecial && size ?? 0 > 0 }
-
+  /// Whether the target is a device, pipe or socket.
   package var isSpecial: Bool { mode.map { ![S_IFREG, S_IFDIR].contains($0 & S_IFMT) } ?? false }
 
   /// The path of the temporary file that is renamed over the target.

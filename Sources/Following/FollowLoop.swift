@@ -302,8 +302,7 @@ package struct FollowLoop: ~Copyable {
 
     // The findings that the previous run reported are known only after its logs have been reread.
     if live.run.isPastCheckpoint {
-      hasPendingChanges = reporter.reportChanges(
-        diagnosis, known: known.present, at: moment)
+      hasPendingChanges = reporter.reportChanges(diagnosis, known: known.present, at: moment)
     }
     if !lacksNode { begins = LogStartTimes(report) }
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
@@ -424,8 +423,7 @@ package struct FollowLoop: ~Copyable {
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {
-      hasPendingChanges = reporter.reportChanges(
-        diagnosis, known: known.present, at: moment)
+      hasPendingChanges = reporter.reportChanges(diagnosis, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
       if !lacksNode {
         begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)

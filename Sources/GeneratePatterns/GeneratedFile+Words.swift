@@ -21,6 +21,10 @@ extension GeneratedFile {
     // These words become a part of the advice of patterns.
     reader.keepsDirectives = file.name == "texts/patterns.yml"
     let primitives = "import Primitives"
+    // The messages of a module that later ones also use.
+    func shared(_ module: String, imports: String = "") throws -> GeneratedFile {
+      try messages(reader, in: module, imports + "package " + primitives, access: "package ")
+    }
     switch file.name {
     case "texts/causes.yml":
       return try topics(reader, in: "Wording", as: "WordingCauses")
@@ -34,15 +38,10 @@ extension GeneratedFile {
       return try messages(reader, in: "Analysis", "package " + primitives, access: "package ")
     case "texts/input.yml": return try messages(reader, in: "Input", primitives)
     case "texts/usage.yml": return try messages(reader, in: "Arguments", primitives)
-    case "texts/console.yml":
-      return try messages(
-        reader, in: "Console", "import Input\npackage " + primitives, access: "package ")
-    case "texts/remote.yml":
-      return try messages(reader, in: "Remote", "package " + primitives, access: "package ")
-    case "texts/nacos-api.yml":
-      return try messages(reader, in: "NacosAPI", "package " + primitives, access: "package ")
-    case "texts/following.yml":
-      return try messages(reader, in: "Following", "package " + primitives, access: "package ")
+    case "texts/console.yml": return try shared("Console", imports: "import Input\n")
+    case "texts/remote.yml": return try shared("Remote")
+    case "texts/nacos-api.yml": return try shared("NacosAPI")
+    case "texts/following.yml": return try shared("Following")
     case "texts/commands.yml": return try messages(reader, in: "nacoscope", primitives)
     case "texts/requests.yml": return try messages(reader, in: "Explaining", primitives)
     case "texts/receivers.yml": return try messages(reader, in: "Alerts", primitives)

@@ -40,10 +40,7 @@ final class MirroredAddress {
   init(_ source: GivenSource, _ settings: RemoteSettings, _ processEnvironment: ProcessEnvironment)
     throws(UsageError)
   {
-    guard let remote = RemoteSource(source.location) else {
-      throw UsageError(FetchWords.noAddress(address: source.location))
-    }
-    (self.remote, givenNode) = (remote, source.node)
+    (remote, givenNode) = (try source.remote(), source.node)
     (self.settings, self.processEnvironment) = (settings, processEnvironment)
     lookup =
       remote.isPod ? PodLookup(remote, settings, processEnvironment, readsConsoles: true) : nil

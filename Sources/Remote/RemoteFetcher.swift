@@ -26,9 +26,7 @@ package struct RemoteFetcher {
     var groups: [(source: GivenSource, members: Range<Int>, lookup: PodLookup?)] = []
     var remotes: [RemoteSource] = []
     for var source in givenSources where RemoteSource.isAddress(source.location) {
-      guard let remote = RemoteSource(source.location) else {
-        throw UsageError(FetchWords.noAddress(address: source.location))
-      }
+      let remote = try source.remote()
       let lookup = remote.isPod ? try fetching.lookUp(remote) : nil
       let all = lookup?.pods ?? [remote]
       if all.isEmpty {

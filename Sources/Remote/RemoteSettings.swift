@@ -1,3 +1,4 @@
+import Arguments
 package import Console
 package import Input
 
@@ -28,5 +29,11 @@ package struct GivenSource: Sendable {
 
   package init(node: String?, location: String, typed: String) {
     (self.node, self.location, self.typed) = (node, location, typed)
+  }
+
+  /// Parses the address.
+  func remote() throws(UsageError) -> RemoteSource {
+    if let remote = RemoteSource(location) { return remote }
+    throw UsageError(FetchWords.noAddress(address: location))
   }
 }

@@ -19,8 +19,7 @@ extension Options {
     throws(UsageError)
   {
     guard forces else { return }
-    for file in files + [events?.file].compactMap(\.self)
-    where !file.isSpecial && file.size ?? 0 > 0 {
+    for file in files + [events?.file].compactMap(\.self) where file.hasContent {
       let found = try engine.files(reading([file.target]), processEnvironment)
       if file.kind == .archive, found.isCollection { continue }
       guard found.nodes.isEmpty else { throw .refused("-o", file.path, OutputWords.contains) }
