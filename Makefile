@@ -1,6 +1,6 @@
 # make report    analyse the example incident; builds without optimisation unless the optimised program is up to date
 # make test      run all tests
-# make test-fast run all tests except the slow end-to-end ones
+# make test-fast run all tests except those of the whole program, which are slow
 # make score     compare the answers of the optimised program with what real clusters did
 # make score-fast   the same with the quick build, for the suites that take seconds
 # make install   build the optimised program and install it, stripped, under PREFIX (/usr/local); undo with make uninstall
@@ -68,7 +68,7 @@ test: dependencies
 	@$(if $(TOOL),NACOSCOPE_TEST_TOOL=$(abspath $(TOOL))) tools/check/run-tests
 
 test-fast: dependencies
-	@tools/check/run-tests --skip 'NacoscopeTests|ProcessTests'
+	@tools/check/run-tests --skip NacoscopeTests
 
 patterns: dependencies
 	@tools/build/swift-quick run generate-patterns

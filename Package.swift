@@ -83,6 +83,9 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
 
 // SwiftPM rebuilds a module only when a direct dependency changes, so each user of `Outputs` lists what that re-exports.
 let wording: [Target.Dependency] = ["Diagnosis", "Questions", "Live", "Documents", "Wording"]
+// What a test needs to make facts by hand, and to read them in an output.
+let reporting: [Target.Dependency] =
+  ["Primitives", "Input", "Analysis", "Detectors", "JSON", "Outputs"] + wording
 
 let package = Package(
   name: "nacoscope",
@@ -154,7 +157,7 @@ let package = Package(
       name: "nacoscope",
       dependencies: [
         "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export",
-        "Alerts", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
+        "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
       ] + wording,
       swiftSettings: releaseSettings(unprofiledFlags),
       linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
@@ -166,54 +169,46 @@ let package = Package(
       dependencies: ["Primitives", "Input", "Analysis", "Detectors"],
       path: "Sources/GeneratePatterns", swiftSettings: releaseSettings(unoptimised)),
 
-    // Hand-written event scenarios, shared by several test targets.
+    // What several test targets share. It has three parts, so that the tests of an early module build no later one.
+    .target(
+      name: "TestSupport", path: "Tests/Support", exclude: ["Samples", "Scenarios"],
+      swiftSettings: releaseSettings(unoptimised)),
     .target(
       name: "Scenarios", dependencies: ["Primitives", "Analysis"],
-      path: "Tests/Scenarios", swiftSettings: releaseSettings(unoptimised)),
-    .target(
-      name: "ProcessSupport", path: "Tests/ProcessSupport",
+      path: "Tests/Support/Scenarios", swiftSettings: releaseSettings(unoptimised)),
+    // Only a test target is left out of a release build, in which `@testable` would fail.
+    .testTarget(
+      name: "Samples", dependencies: reporting, path: "Tests/Support/Samples",
       swiftSettings: releaseSettings(unoptimised)),
-    .target(name: "Sweeps", path: "Tests/Sweeps", swiftSettings: releaseSettings(unoptimised)),
 
     tests("ArchitectureTests", []),
-    tests("BytesTests", ["Primitives"]),
-    tests("PcreTests", ["Primitives"]),
-    tests("SecretsTests", ["ProcessSupport", "Primitives", "Input"]),
-    tests("PreprocessingTests", ["ProcessSupport", "Primitives", "Input"]),
-    tests("InputTests", ["Sweeps", "ProcessSupport", "Primitives", "Input"]),
-    tests("RecordsTests", ["Sweeps", "Primitives", "Analysis"]),
-    tests("PatternsTests", ["Sweeps", "Primitives", "Analysis", "EmbeddedPatterns"]),
+    tests("PrimitivesTests", ["TestSupport", "Primitives"]),
+    tests("InputTests", ["TestSupport", "Primitives", "Input"]),
     tests(
-      "EventsTests",
-      ["Scenarios", "Primitives", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
-    tests("TimelinesTests", ["Sweeps", "Primitives", "Analysis"]),
+      "EventsTests", ["TestSupport", "Scenarios", "Primitives", "Analysis", "EmbeddedPatterns"]),
     tests("ClusterTests", ["Scenarios", "Primitives", "Analysis"]),
     tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors", "Diagnosis"]),
     tests(
       "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
+    tests("DiagnosisTests", ["Samples"] + reporting),
+    tests("LiveTests", ["Samples"] + reporting),
+    tests("DocumentsTests", ["TestSupport", "Samples"] + reporting),
+    tests("WordingTests", ["Samples", "EmbeddedPatterns"] + reporting),
+    tests("OutputsTests", ["TestSupport", "Samples", "Explaining"] + reporting),
     tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"] + wording),
     tests(
       "AlertsTests", ["Primitives", "Input", "Detectors", "JSON", "Outputs", "Alerts"] + wording),
-    tests(
-      "OutputsTests",
-      [
-        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
-        "EmbeddedPatterns", "Explaining", "JSON", "Outputs",
-      ] + wording),
-    tests(
-      "ArgumentsTests",
-      [
-        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Outputs",
-        "Export", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
-        "nacoscope",
-      ] + wording),
+    tests("ArgumentsTests", ["Primitives", "Arguments"]),
+    tests("ConsoleTests", ["Primitives", "Input", "Console"]),
+    tests("NacosAPITests", ["NacosAPI"]),
+    tests("FollowingTests", ["Console", "Remote", "Following"] + reporting),
+    // The built program, and whole runs of its commands.
     tests(
       "NacoscopeTests",
       [
-        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "JSON",
-        "Outputs", "Export", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
-        "nacoscope",
-      ] + wording),
+        "TestSupport", "Explaining", "Export", "Pipeline", "Arguments", "Console", "Remote",
+        "Following", "nacoscope", "generate-patterns",
+      ] + reporting),
   ]
 )
 

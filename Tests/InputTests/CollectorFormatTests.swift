@@ -1,5 +1,5 @@
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Input

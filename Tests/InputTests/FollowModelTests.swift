@@ -1,7 +1,7 @@
 import Foundation
 import Input
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 /// A model of one rotating log, with the bytes written to it and the bytes delivered.

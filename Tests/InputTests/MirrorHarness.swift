@@ -1,6 +1,6 @@
 import Foundation
-import ProcessSupport
 import Primitives
+import TestSupport
 import Testing
 
 @testable import Input

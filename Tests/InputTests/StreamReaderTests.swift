@@ -1,6 +1,6 @@
 import Foundation
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Input

@@ -1,7 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("follow alerts on a lasting disagreement between the nodes", .waits)

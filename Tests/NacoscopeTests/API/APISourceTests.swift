@@ -1,8 +1,8 @@
 import Foundation
 import JSON
 import Outputs
-import Sweeps
 import Synchronization
+import TestSupport
 import Testing
 
 @Suite("A nacos:// source asks every node what it lists", .waits)

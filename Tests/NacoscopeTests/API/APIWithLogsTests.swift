@@ -1,7 +1,7 @@
 import Foundation
 import JSON
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Diagnosis

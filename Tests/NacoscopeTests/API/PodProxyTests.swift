@@ -1,5 +1,5 @@
 import Foundation
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("A nacos+k8s:// source asks every member through the pod proxy", .waits)

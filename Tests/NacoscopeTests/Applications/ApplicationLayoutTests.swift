@@ -1,4 +1,4 @@
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("The answer for an application is the same in every layout")

@@ -1,7 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("nacoscope events exports the merged timeline")

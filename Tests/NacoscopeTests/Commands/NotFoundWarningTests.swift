@@ -1,5 +1,5 @@
 import Foundation
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("Warnings name the missing node, event or file")

@@ -1,7 +1,7 @@
 import Foundation; import Primitives
 import Input
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Pipeline

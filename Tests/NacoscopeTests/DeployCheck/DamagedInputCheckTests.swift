@@ -1,5 +1,5 @@
 import Foundation
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("Input that is not understood never lets the deploy check pass")

@@ -2,10 +2,10 @@ import Analysis
 import Detectors
 import Foundation
 import Input
+import Outputs
 import Pipeline
 import Primitives
-import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 /// Checks that logs appended in time-ordered slices give the same result as the complete files.

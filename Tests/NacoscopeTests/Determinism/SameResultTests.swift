@@ -1,8 +1,8 @@
 import Foundation
 import Input
-import Pipeline
 import Outputs
-import Sweeps
+import Pipeline
+import TestSupport
 import Testing
 
 @Suite("The same logs give the same report, however they are given")

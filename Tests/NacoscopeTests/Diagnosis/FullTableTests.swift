@@ -4,7 +4,7 @@ import Foundation
 import Input
 import Outputs
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Console

@@ -1,10 +1,10 @@
 import Foundation
 import Input
-import Sweeps
+import TestSupport
 import Testing
 
-@testable import Pipeline
 @testable import Outputs
+@testable import Pipeline
 
 @Suite("A real cluster whose logs begin after its pods have registered")
 struct LongRunningTests {

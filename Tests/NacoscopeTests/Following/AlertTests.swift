@@ -1,8 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("follow --alert sends reported findings to receivers", .waits)

@@ -1,6 +1,5 @@
 import Foundation
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("follow --state remembers reported findings", .waits)

@@ -1,8 +1,8 @@
 import Analysis
 import Foundation
-import Primitives
 import Outputs
-import Sweeps
+import Primitives
+import TestSupport
 import Testing
 
 @testable import Input

@@ -1,7 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("--known issues are listed separately and raise no alerts")

@@ -1,10 +1,10 @@
-import Primitives
 import Analysis
 import Foundation
 import Input
-import Pipeline
 import Outputs
-import Sweeps
+import Pipeline
+import Primitives
+import TestSupport
 import Testing
 
 /// Replays a fixture as three remote sources, one of which is not connected for a while.

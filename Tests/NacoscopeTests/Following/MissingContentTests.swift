@@ -1,8 +1,8 @@
 import Foundation
 import Input
-import Pipeline
 import Outputs
-import Sweeps
+import Pipeline
+import TestSupport
 import Testing
 
 @Suite("Logs that are empty, deleted or cannot be opened")

@@ -1,8 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 /// Three containers with the logs of a fixture, behind stand-ins for `docker` and `kubectl`.

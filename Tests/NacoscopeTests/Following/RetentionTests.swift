@@ -2,7 +2,7 @@ import Foundation
 import Input
 import Pipeline
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Outputs

@@ -3,10 +3,12 @@ import Input
 import Outputs
 import Pipeline
 import Primitives
+import Remote
 import Testing
 
 @testable import Console
 @testable import Following
+@testable import nacoscope
 
 /// Replays a healthy cluster, of which a directory is moved away for a while.
 private final class VanishingReplay {

@@ -1,8 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 /// Three pods with the logs of `stalled-node`, in which nacos-3 is silent from 23:04:31 to 23:04:42 UTC.

@@ -1,7 +1,7 @@
 import Analysis
 import Foundation
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 /// The inputs are outputs of `kubectl get pods -o json` on Kubernetes 1.34, reduced to one pod each.

@@ -1,8 +1,7 @@
 import Foundation
 import JSON
 import Outputs
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 /// Simulates remote hosts as directories, with stubs for `ssh`, `kubectl` and `docker` that run commands there.

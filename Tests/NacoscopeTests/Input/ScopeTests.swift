@@ -1,5 +1,5 @@
 import Foundation
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("No all-clear is given for input that was not analysed")

@@ -1,6 +1,6 @@
 import Foundation
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("Hostile names in logs are escaped in reports")

@@ -1,6 +1,5 @@
 import Foundation
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("Long terminal output goes through a pager")

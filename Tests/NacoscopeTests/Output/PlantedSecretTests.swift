@@ -1,5 +1,5 @@
 import Foundation
-import Sweeps
+import TestSupport
 import Testing
 
 /// Plants secrets in real logs wherever Nacos, proxies or users might write them, and checks that no output leaks one.

@@ -1,6 +1,5 @@
 import Foundation
-import ProcessSupport
-import Sweeps
+import TestSupport
 import Testing
 
 /// Runs the commands of the manual.

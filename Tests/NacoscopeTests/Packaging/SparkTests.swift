@@ -1,5 +1,5 @@
 import Foundation
-import ProcessSupport
+import TestSupport
 import Testing
 
 @Suite("packaging/nacoscope-spark.py analyses each cluster separately", .waits)

@@ -2,6 +2,7 @@ import Arguments
 import Foundation
 import Input
 import Outputs
+import Remote
 
 @testable import Console
 @testable import nacoscope

@@ -1,5 +1,5 @@
 import Foundation
-import ProcessSupport
+import TestSupport
 
 /// Replays a fixture's records in timestamp order, as a running cluster would write them.
 final class FixtureReplayer {

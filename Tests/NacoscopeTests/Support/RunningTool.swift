@@ -1,5 +1,5 @@
 import Foundation
-import ProcessSupport
+import TestSupport
 
 /// A nacoscope process that runs in the background during a test.
 struct RunningTool {

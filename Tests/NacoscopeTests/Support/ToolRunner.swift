@@ -1,8 +1,7 @@
 import Foundation
 import Glibc
-import ProcessSupport
-import Sweeps
 import Synchronization
+import TestSupport
 
 @testable import Console
 @testable import nacoscope

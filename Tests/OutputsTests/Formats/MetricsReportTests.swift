@@ -5,6 +5,7 @@ import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Samples
 
 @Suite("Metrics are bounded, and show what is wrong now")
 struct MetricsReportTests {

@@ -1,6 +1,8 @@
 import Outputs
 import Testing
 
+@testable import Samples
+
 @Suite("Splitting a stream of JSON reports")
 struct ReportStreamTests {
   @Test("chunk boundaries do not matter, and a truncated report ends where the next begins")

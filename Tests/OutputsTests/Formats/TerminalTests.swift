@@ -2,6 +2,7 @@ import Primitives
 import Testing
 
 @testable import Outputs
+@testable import Samples
 
 @Suite("Terminal outputs are aligned, safe, and coloured only when asked")
 struct TerminalTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Outputs
+@testable import Samples
 
 @Suite("The plain-text report has the Markdown report's content without markup")
 struct TextReportTests {

@@ -1,11 +1,12 @@
 import Analysis
 import Foundation
 import Primitives
-import ProcessSupport
+import TestSupport
 import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Samples
 @testable import Wording
 
 @Suite("The chart shows instance visibility per node, the most important first")

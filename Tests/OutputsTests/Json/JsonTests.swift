@@ -2,6 +2,7 @@ import JSON
 import Testing
 
 @testable import Outputs
+@testable import Samples
 
 @Suite("JSON is written in order, byte for byte, and read strictly")
 struct JsonTests {

@@ -2,6 +2,7 @@ import JSON
 import Testing
 
 @testable import Outputs
+@testable import Samples
 
 @Suite("Lazy JSON parsing")
 struct LazyJSONValueTests {

@@ -1,12 +1,13 @@
-import Primitives
 import Analysis
 import Detectors
 import Foundation
-import ProcessSupport
+import Primitives
+import TestSupport
 import Testing
 
 @testable import Diagnosis
 @testable import Outputs
+@testable import Samples
 
 @Suite("Every JSON report validates against the schema that ships with it")
 struct SchemaTests {
@@ -114,12 +115,5 @@ struct SchemaTests {
       .deletingLastPathComponent().deletingLastPathComponent()
       .appendingPathComponent("schema/nacoscope.report-1.schema.json")
       .path
-  }
-}
-
-extension JSONReport {
-  /// The report as text.
-  static func render(_ report: Facts, _ options: RenderOptions = RenderOptions()) -> String {
-    String(decoding: bytes(report, options), as: UTF8.self)
   }
 }

@@ -1,10 +1,11 @@
 import JSON
 import Primitives
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Documents
 @testable import Outputs
+@testable import Samples
 
 @Suite("Hostile text is escaped in every output")
 struct HostileTests {

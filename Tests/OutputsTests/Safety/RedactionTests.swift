@@ -2,6 +2,7 @@ import Primitives
 import Testing
 
 @testable import Outputs
+@testable import Samples
 
 @Suite("Every writer redacts secrets")
 struct RedactionTests {

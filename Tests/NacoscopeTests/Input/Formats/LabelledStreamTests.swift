@@ -2,7 +2,7 @@ import Foundation; import Primitives
 import Glibc
 import Input
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Pipeline

@@ -1,7 +1,7 @@
 import Analysis; import Primitives
 import Foundation
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Diagnosis

@@ -1,6 +1,6 @@
 import Foundation; import Primitives
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @Suite("A file with lines of several nodes is demultiplexed")

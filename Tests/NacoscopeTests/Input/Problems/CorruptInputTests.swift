@@ -1,6 +1,6 @@
 import Foundation
 import Outputs
-import Sweeps
+import TestSupport
 import Testing
 
 @testable import Pipeline

@@ -1,8 +1,8 @@
 import Foundation
 import Input
-import Primitives
 import Outputs
-import Sweeps
+import Primitives
+import TestSupport
 import Testing
 
 @Suite("Unsupported and oversized input is reported with the reason")
