@@ -55,7 +55,7 @@ struct AnswerScopeTests {
 
   @Test("with --until, the incident that ran then leads, although another is open at the end")
   func untilLeads() throws {
-    try withJoinedLogs(of: ["healthy-3.1.0", "stalled-node"]) { logs in
+    try withJoinedLogs(of: ["write-not-forwarded", "stalled-node"]) { logs in
       let whole = try answer([logs])
       #expect(whole.contains("Incident 1. Probable cause: 10.88.0.2:8080"), "\(whole)")
       let until = try answer([logs, "--until", "07:05:00"])
@@ -70,9 +70,9 @@ struct AnswerScopeTests {
     arguments: [
       ("offline-forgotten-3.1.0", ["--incident", "1"]),
       ("offline-forgotten-3.1.0", ["--incident", "2"]),
-      ("healthy-3.1.0", ["--since", "06:58:30"]),
-      ("healthy-3.1.0", ["--only", "sync-delay"]),
-      ("healthy-3.1.0", ["orders"]),
+      ("write-not-forwarded", ["--since", "06:58:30"]),
+      ("write-not-forwarded", ["--only", "sync-delay"]),
+      ("write-not-forwarded", ["orders"]),
       ("clock-skew", ["--only", "sync-delay"]),
       ("clock-skew", ["orders"]),
     ])

@@ -9,7 +9,7 @@ import Testing
 struct SameResultTests {
   static let some = Sweep.cases(
     [
-      "heartbeat-after-offline", "offline-one-node-behind", "undone-by-peer", "healthy-3.1.0",
+      "heartbeat-after-offline", "offline-one-node-behind", "undone-by-peer", "write-not-forwarded",
       "clock-skew", "zone-mixed",
     ], keeping: ["clock-skew"]
   ).map(Fixture.init)
@@ -104,7 +104,7 @@ struct SameResultTests {
 
   @Test("a run that is stopped ends its threads, wherever they are")
   func stopped() {
-    let fixture = Fixture("healthy-3.1.0")
+    let fixture = Fixture("write-not-forwarded")
     for rounds in 0..<2 {
       var plan = RunOptions()
       plan.sources = [SourceArgument(fixture.directory.path)]

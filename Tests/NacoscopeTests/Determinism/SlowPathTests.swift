@@ -12,7 +12,8 @@ struct SlowPathTests {
   /// The program has no slow path, so all run in this process.
   private static let fixtures = Sweep.cases(
     Fixture.all,
-    keeping: ["heartbeat-after-offline", "delete-had-no-effect", "healthy-3.1.0"].map(Fixture.init))
+    keeping: ["heartbeat-after-offline", "delete-had-no-effect", "write-not-forwarded"].map(
+      Fixture.init))
 
   @Test("PCRE2 alone, every pattern of a log, 64 KiB at a time", arguments: fixtures)
   func patterns(_ fixture: Fixture) {

@@ -55,7 +55,7 @@ struct RuleTests {
       rule: "expired-while-beating", fixture: "offline-one-node-behind", severity: .critical,
       instance: "10.0.4.1:8080", node: "node3"),
     ExpectedFinding(
-      rule: "write-not-forwarded", fixture: "healthy-3.1.0", severity: .warning,
+      rule: "write-not-forwarded", fixture: "write-not-forwarded", severity: .warning,
       instance: "10.88.0.2:8080", node: "node1"),
     ExpectedFinding(
       rule: "delete-had-no-effect", fixture: "delete-had-no-effect", severity: .warning,
@@ -190,7 +190,7 @@ struct RuleTests {
     ("sync-missing", "stalled-node"), ("stale-read", "rolling-deploy"),
     ("split-view", "stalled-node"), ("owner-conflict", "healthy-1.4.1"),
     ("redirect-refused", "stalled-node"), ("raft-group-stuck", "stalled-node"),
-    ("node-silent", "healthy-1.4.1"), ("node-restarted", "healthy-3.1.0"),
+    ("node-silent", "healthy-1.4.1"), ("node-restarted", "write-not-forwarded"),
     ("member-flapping", "healthy-1.4.1"), ("instance-expired", "healthy-2.3.2"),
     ("clock-skew", "zone-mixed"), ("zone-mixed", "clock-skew"), ("log-missing", "healthy-2.3.2"),
   ]
@@ -205,7 +205,7 @@ struct RuleTests {
 
   @Test(
     "a healthy cluster gives no warning",
-    arguments: ["healthy-1.4.1", "healthy-2.3.2", "healthy-3.1.0", "zone-mixed"])
+    arguments: ["healthy-1.4.1", "healthy-2.3.2", "write-not-forwarded", "zone-mixed"])
   func healthy(_ fixture: String) {
     // A healthy 3.x cluster really does not forward writes.
     let loud = Fixture(fixture).report.findings.filter {

@@ -76,7 +76,7 @@ struct LostConnectionTests {
     arguments: Sweep.cases(
       [
         ("healthy-2.3.2", "node3", 25_000), ("healthy-1.4.1", "node1", 30_000),
-        ("healthy-2.3.2", "node1", 0), ("healthy-3.1.0", "node1", 25_000),
+        ("healthy-2.3.2", "node1", 0), ("write-not-forwarded", "node1", 25_000),
       ] as [(String, String, Int64)], every: 3))
   func silence(fixture: String, node: String, from: Int64) throws {
     let replay = try InterruptedReplay(fixture, losing: node, during: from..<Int64.max)

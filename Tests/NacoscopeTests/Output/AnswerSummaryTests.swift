@@ -117,7 +117,7 @@ struct AnswerSummaryTests {
 
   @Test("a standing risk follows an incident in one line, and is still a task")
   func standingRisk() throws {
-    var healthy = Fixture("healthy-3.1.0").report
+    var healthy = Fixture("write-not-forwarded").report
     // With the harm that it did, the risk is an incident.
     healthy.wrongListings = []
     #expect(answer(healthy).contains("LEFT TO DO"))
@@ -151,7 +151,7 @@ struct AnswerSummaryTests {
     "a minor error casts doubt on the nodes only if a node logged it, or beside an incident",
     arguments: ["shop", "node1"], [false, true])
   func healthyNodes(writer: String, hasIncident: Bool) {
-    var report = Fixture(hasIncident ? "heartbeat-after-offline" : "healthy-3.1.0").report
+    var report = Fixture(hasIncident ? "heartbeat-after-offline" : "write-not-forwarded").report
     report.applications = ["shop"]
     if !hasIncident { report.wrongListings = [] }
     report.findings.append(

@@ -12,7 +12,7 @@ struct CorruptInputTests {
     arguments: Sweep.cases(UInt64(1)...5, keeping: [1, 4]))
   func fuzz(_ seed: UInt64) throws {
     let fixtures = [
-      "delete-had-no-effect", "heartbeat-after-offline", "healthy-3.1.0", "raft-no-leader",
+      "delete-had-no-effect", "heartbeat-after-offline", "write-not-forwarded", "raft-no-leader",
     ]
     try Fixture(fixtures[Int(seed) % fixtures.count]).withCopy { copy in
       var random = SeededRandomGenerator(seed)

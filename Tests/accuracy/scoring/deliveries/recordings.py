@@ -66,7 +66,7 @@ def report_has_the_figures_of_sync(context: Context, directory: Path) -> Iterato
 
 
 def rule_has_what_never_arrived(context: Context, directory: Path) -> Iterator[str]:
-    for logs in context.root / "fixtures/healthy-3.1.0", context.capture(DEAD_NODE):
+    for logs in context.root / "fixtures/write-not-forwarded", context.capture(DEAD_NODE):
         never = sorted((row["subject"]["ip"], row["node"]) for row in _ask(context, "sync", logs)["never"])
         findings = _ask(context, logs, "--only", "sync-missing")["findings"]
         found = sorted((one["subject"]["ip"], one["nodes"]["to"]) for one in findings)
