@@ -5,17 +5,17 @@ import PackageDescription
 
 // Linking the Swift runtime statically halves the start-up time and makes calls into it direct.
 var runtimeFlags = ["-static-stdlib"]
+// Two modules that export their function bodies both define the library functions that they specialise. A static link also
+// sees two allocators, because `CBytes` replaces that of the C library.
+var linkerFlags = ["-Xlinker", "-z", "-Xlinker", "muldefs"]
 
 // NACOSCOPE_STATIC=1 builds a fully static executable (tools/build/build-release). It uses zlib, because Debian has no static ISA-L.
 var isalTarget = Target.systemLibrary(
   name: "CIsal", pkgConfig: "libisal", providers: [.apt(["libisal-dev"])])
-var linkerFlags: [String] = []
 var compressionLibraries: [LinkerSetting] = []
 var cDefines: [CSetting] = []
 if Context.environment["NACOSCOPE_STATIC"] != nil {
   runtimeFlags = ["-static-executable"]
-  // `CBytes` replaces the allocator of the C library, so a static link sees both definitions.
-  linkerFlags += ["-Xlinker", "-z", "-Xlinker", "muldefs"]
   isalTarget = .target(name: "CIsal", path: "Sources/CIsalStatic")
   cDefines = [.define("NACOSCOPE_STATIC")]
   // The libraries that libarchive needs here. Its pkg-config file lists many more.
@@ -35,7 +35,7 @@ let profilingRuntime = Context.environment["NACOSCOPE_COUNTING_RUNTIME"]
 if let profilingRuntime {
   profileFlags = ["-Xfrontend", "-ir-profile-generate"]
   runtimeFlags = []
-  linkerFlags = ["-Xlinker", "-u__llvm_profile_runtime", profilingRuntime]
+  linkerFlags += ["-Xlinker", "-u__llvm_profile_runtime", profilingRuntime]
 }
 
 // NACOSCOPE_QUICK selects the quick build (tools/build/swift-quick). It optimises only the way from bytes to findings, and the
@@ -66,6 +66,8 @@ let unoptimised = (isQuick && !isIncremental ? [] : perFile) + ["-Onone"]
 // While a profile is recorded, optimising the modules that have none would only take time.
 let unprofiledFlags = isQuick || profilingRuntime != nil ? unoptimised : perFile
 let hotFlags = isIncremental ? perFile : profileFlags
+// `Cluster` and the rules read each event through many small functions, which only this flag inlines across modules.
+let inlinedFlags = isQuick ? hotFlags : hotFlags + ["-enable-cmo-everything"]
 
 func releaseSettings(_ flags: [String]) -> [SwiftSetting] {
   settings + [.unsafeFlags(flags, .when(configuration: .release))]
@@ -85,7 +87,7 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
 let wording: [Target.Dependency] = ["Diagnosis", "Questions", "Live", "Documents", "Wording"]
 // What a test needs to make facts by hand, and to read them in an output.
 let reporting: [Target.Dependency] =
-  ["Primitives", "Input", "Analysis", "Detectors", "JSON", "Outputs"] + wording
+  ["Primitives", "Input", "Events", "Cluster", "Detectors", "JSON", "Outputs"] + wording
 
 let package = Package(
   name: "nacoscope",
@@ -108,56 +110,60 @@ let package = Package(
     module(
       "Primitives", ["CBytes", "CPCRE2", "CYaml", "CNettle"],
       flags: isIncremental ? [] : profileFlags + ["-enable-cmo-everything"]),
-    // These two compile side by side: neither may import the other.
+    // `Input` compiles beside the next three: none of them may import it.
     module("Input", ["Primitives", "CIsal", "CArchive"], flags: hotFlags),
-    module("Analysis", ["Primitives"], flags: hotFlags),
+    module("Events", ["Primitives"], flags: inlinedFlags),
+    module("Cluster", ["Primitives", "Events"], flags: hotFlags),
     module(
-      "Detectors", ["Primitives", "Analysis"], flags: isQuick ? hotFlags : perFile + profileFlags),
+      "Detectors", ["Primitives", "Events", "Cluster"],
+      flags: isQuick ? hotFlags : perFile + profileFlags),
 
     // The built-in patterns. The modules above do not depend on them, so a pattern edit does not recompile those.
     .target(name: "CPatterns", exclude: ["tables.txt"]),
-    module("EmbeddedPatterns", ["Primitives", "Analysis", "CPatterns"]),
+    module("EmbeddedPatterns", ["Primitives", "Events", "CPatterns"]),
 
-    module("Explaining", ["Primitives", "Input", "Analysis", "Detectors"]),
+    module("Explaining", ["Primitives", "Input", "Events", "Detectors"]),
     module("JSON", ["Primitives", "CJansson"]),
     // What decides cannot import a sentence, and what words cannot import the analysis (Sources/Diagnosis/Vocabulary.swift).
-    module("Diagnosis", ["Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON"]),
-    module("Questions", ["Primitives", "Analysis", "Detectors", "Diagnosis"]),
-    module("Live", ["Primitives", "Analysis", "Detectors", "Diagnosis", "Questions"]),
+    module(
+      "Diagnosis", ["Primitives", "Input", "Events", "Cluster", "Detectors", "Explaining", "JSON"]),
+    module("Questions", ["Primitives", "Events", "Cluster", "Detectors", "Diagnosis"]),
+    module("Live", ["Primitives", "Events", "Cluster", "Detectors", "Diagnosis", "Questions"]),
     module("Documents", ["Primitives"]),
     module("Wording", ["Primitives", "Diagnosis", "Questions", "Live", "Documents"]),
     module("Outputs", ["Primitives", "Input", "Explaining", "JSON"] + wording),
-    module("Export", ["Primitives", "Analysis", "Outputs", "CSQLite"] + wording),
+    module("Export", ["Primitives", "Events", "Outputs", "CSQLite"] + wording),
     module("Alerts", ["Primitives", "Input", "Outputs"] + wording),
     module(
       "Pipeline",
       [
-        "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "JSON",
-        "Outputs", "Export",
+        "Primitives", "Input", "Events", "Cluster", "Detectors", "EmbeddedPatterns", "Explaining",
+        "JSON", "Outputs", "Export",
       ] + wording),
     module("Arguments", ["Primitives"]),
 
     // The world outside the analysis: this process, other machines, and logs that are still growing.
     module("Console", ["Primitives", "Input", "Arguments"] + wording),
     module(
-      "Remote", ["Primitives", "Input", "Analysis", "Arguments", "Outputs", "Console"] + wording),
+      "Remote",
+      ["Primitives", "Input", "Events", "Cluster", "Arguments", "Outputs", "Console"] + wording),
     module(
       "NacosAPI",
       [
-        "Primitives", "Input", "Analysis", "Detectors", "JSON", "Outputs", "Alerts", "Pipeline",
+        "Primitives", "Input", "Events", "Detectors", "JSON", "Outputs", "Alerts", "Pipeline",
         "Arguments", "Console", "Remote",
       ] + wording),
     module(
       "Following",
       [
-        "Primitives", "Input", "Analysis", "Outputs", "Alerts", "Pipeline", "Arguments", "Console",
-        "Remote", "NacosAPI",
+        "Primitives", "Input", "Events", "Cluster", "Outputs", "Alerts", "Pipeline", "Arguments",
+        "Console", "Remote", "NacosAPI",
       ] + wording),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
-        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "JSON", "Outputs", "Export",
-        "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
+        "Primitives", "Input", "Events", "Cluster", "Detectors", "Explaining", "JSON", "Outputs",
+        "Export", "Pipeline", "Arguments", "Console", "Remote", "NacosAPI", "Following",
       ] + wording,
       swiftSettings: releaseSettings(unprofiledFlags),
       linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
@@ -166,15 +172,16 @@ let package = Package(
     // Generates tables, code and documentation from patterns/ and texts/: `make patterns`.
     .executableTarget(
       name: "generate-patterns",
-      dependencies: ["Primitives", "Input", "Analysis", "Detectors"],
-      path: "Sources/GeneratePatterns", swiftSettings: releaseSettings(unoptimised)),
+      dependencies: ["Primitives", "Input", "Events", "Detectors"],
+      path: "Sources/GeneratePatterns", swiftSettings: releaseSettings(unoptimised),
+      linkerSettings: [.unsafeFlags(linkerFlags, .when(configuration: .release))]),
 
     // What several test targets share. It has three parts, so that the tests of an early module build no later one.
     .target(
       name: "TestSupport", path: "Tests/Support", exclude: ["Samples", "Scenarios"],
       swiftSettings: releaseSettings(unoptimised)),
     .target(
-      name: "Scenarios", dependencies: ["Primitives", "Analysis"],
+      name: "Scenarios", dependencies: ["Primitives", "Events", "Cluster"],
       path: "Tests/Support/Scenarios", swiftSettings: releaseSettings(unoptimised)),
     // Only a test target is left out of a release build, in which `@testable` would fail.
     .testTarget(
@@ -185,17 +192,18 @@ let package = Package(
     tests("PrimitivesTests", ["TestSupport", "Primitives"]),
     tests("InputTests", ["TestSupport", "Primitives", "Input"]),
     tests(
-      "EventsTests", ["TestSupport", "Scenarios", "Primitives", "Analysis", "EmbeddedPatterns"]),
-    tests("ClusterTests", ["Scenarios", "Primitives", "Analysis"]),
-    tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors", "Diagnosis"]),
+      "EventsTests", ["TestSupport", "Scenarios", "Primitives", "Events", "Cluster", "EmbeddedPatterns"]),
+    tests("ClusterTests", ["Scenarios", "Primitives", "Events", "Cluster"]),
     tests(
-      "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
+      "DetectorsTests", ["Scenarios", "Primitives", "Events", "Cluster", "Detectors", "Diagnosis"]),
+    tests(
+      "ExplainingTests", ["Primitives", "Input", "Events", "EmbeddedPatterns", "Explaining"]),
     tests("DiagnosisTests", ["Samples"] + reporting),
     tests("LiveTests", ["Samples"] + reporting),
     tests("DocumentsTests", ["TestSupport", "Samples"] + reporting),
     tests("WordingTests", ["Samples", "EmbeddedPatterns"] + reporting),
     tests("OutputsTests", ["TestSupport", "Samples", "Explaining"] + reporting),
-    tests("ExportTests", ["Primitives", "Analysis", "Outputs", "Export"] + wording),
+    tests("ExportTests", ["Primitives", "Events", "Outputs", "Export"] + wording),
     tests(
       "AlertsTests", ["Primitives", "Input", "Detectors", "JSON", "Outputs", "Alerts"] + wording),
     tests("ArgumentsTests", ["Primitives", "Arguments"]),

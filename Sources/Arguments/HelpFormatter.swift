@@ -144,13 +144,10 @@ struct HelpFormatter {
   /// Formats a name and its wrapped description side by side; a name that is too wide gets a line of its own.
   private func row(_ left: String, _ right: String, at column: Int) -> String {
     let indent = width - column < HelpFormatter.minColumnWidth ? min(column, 10) : column
-    var lines = TextColumns.wrapped(right, indent: indent, width: width)
-    if !left.isEmpty, TextColumns.width(left) > indent - 2 {
-      lines.insert(left, at: 0)
-    } else {
-      lines[0] = TextColumns.padded(left, indent) + lines[0].dropFirst(indent)
-    }
-    return lines.map { $0 + "\n" }.joined()
+    let isAlone = !left.isEmpty && TextColumns.width(left) > indent - 2
+    let first = isAlone ? nil : TextColumns.padded(left, indent)
+    let lines = TextColumns.wrapped(right, first: first, indent: indent, width: width)
+    return ((isAlone ? [left] : []) + lines).map { $0 + "\n" }.joined()
   }
 }
 

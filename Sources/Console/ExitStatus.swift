@@ -10,5 +10,4 @@ package enum ExitStatus: Int32, Sendable {
   case usage = 64
   case defect = 70
   case interrupted = 130
-
 }

@@ -202,8 +202,7 @@ package final class AtomicFileWriter {
   }
 
   /// Appends bytes; false when nobody reads the pipe any more.
-  @discardableResult
-  package func append(_ bytes: [UInt8]) throws(OutputError) -> Bool {
+  @discardableResult package func append(_ bytes: [UInt8]) throws(OutputError) -> Bool {
     do throws(SystemError) {
       try SystemCalls.write(descriptor, bytes)
       return true

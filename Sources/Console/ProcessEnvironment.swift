@@ -115,8 +115,7 @@ package struct ProcessEnvironment: Sendable {
   }
 
   /// Writes text to stdout; false once nobody reads it any more.
-  @discardableResult
-  package func printOutput(_ text: String) -> Bool { out(Array(text.utf8)) }
+  @discardableResult package func printOutput(_ text: String) -> Bool { out(Array(text.utf8)) }
 
   /// Writes an error to stderr, whatever `-q` says.
   package func printError(_ message: Bilingual) {
@@ -130,8 +129,7 @@ package struct ProcessEnvironment: Sendable {
   package func printMessage(_ message: String) { printMessage(InputText(message)) }
 
   /// Writes a message to stderr, with secrets redacted, addresses masked and control characters escaped.
-  @_disfavoredOverload
-  package func printMessage(_ message: InputText) {
+  @_disfavoredOverload package func printMessage(_ message: InputText) {
     err(Array("\(ProcessEnvironment.escapeForTerminal(redactor(message)))\n".utf8))
   }
 
@@ -156,9 +154,7 @@ package struct ProcessEnvironment: Sendable {
   ///
   /// Source: "Hyperlinks in terminal emulators" (OSC 8).
   package func announce(_ file: OutputFile, _ verbosity: Verbosity, asLink: Bool) {
-    guard verbosity != .quiet, errIsTerminal, !file.isSpecial, let bytes = file.size else {
-      return
-    }
+    guard verbosity != .quiet, errIsTerminal, !file.isSpecial, let bytes = file.size else { return }
     var name = ProcessEnvironment.escapeForTerminal(file.path)
     if asLink {
       let address = file.target.utf8.map { byte in

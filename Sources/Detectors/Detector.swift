@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Implements one rule, or a few that share state, by observing events in time order.
@@ -17,17 +18,17 @@ protocol Detector: Sendable {
   /// Allocates per-server state before the first event.
   mutating func prepare(nodeCount: Int)
   /// Processes one event, after the cluster state has applied it.
-  mutating func observe(_ event: Event, _ clusterState: ClusterState)
+  mutating func observe(_ event: Event, _ cluster: ClusterState)
   /// Narrows the repeats of an observed push to those that the detector can do without; false if it needs them all.
   mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool
   /// Called at every whole second of event time, before that second's events, to detect timeouts.
-  mutating func advance(to second: Instant, _ clusterState: ClusterState)
+  mutating func advance(to second: Instant, _ cluster: ClusterState)
   /// Whether further calls of `advance` would change nothing before the next `observe`, so that they can be skipped.
   ///
   /// It is read after `advance`. The getter is mutating only so that generic code does not copy the detector.
   var isIdle: Bool { mutating get }
   /// Called at the end of the input.
-  mutating func finish(_ clusterState: ClusterState)
+  mutating func finish(_ cluster: ClusterState)
   /// Drops what a long live run no longer needs; state that cannot grow with the logs may stay.
   mutating func forget(_ retention: Retention)
   /// Calls `body` with the capacity of each bounded table, so that the report can declare what they refused.
@@ -44,7 +45,7 @@ extension Detector {
   mutating func prepare(nodeCount: Int) {}
   mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool { false }
   var isIdle: Bool { false }
-  mutating func finish(_ clusterState: ClusterState) {}
+  mutating func finish(_ cluster: ClusterState) {}
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {}
   func boxed() -> any AnyDetectorBox { DetectorBox(self) }
 }
@@ -54,7 +55,7 @@ protocol UntimedDetector: Detector {}
 
 extension UntimedDetector {
   static var observesTime: Bool { false }
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {}
 }
 
 /// A detector whose only table is one `EpisodeTracker`.
@@ -74,11 +75,11 @@ extension EpisodeDetector {
 /// A reference to a detector of any type, which avoids the uniqueness checks of each change to an `any Detector`.
 protocol AnyDetectorBox: AnyObject {
   var detector: any Detector { get }
-  func observe(_ event: Event, _ clusterState: ClusterState)
+  func observe(_ event: Event, _ cluster: ClusterState)
   func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool
   /// Advances the detector, and returns whether it is idle afterwards.
-  func advance(to second: Instant, _ clusterState: ClusterState) -> Bool
-  func finish(_ clusterState: ClusterState)
+  func advance(to second: Instant, _ cluster: ClusterState) -> Bool
+  func finish(_ cluster: ClusterState)
   func forget(_ retention: Retention)
   func forEachTable(_ body: (inout TableCapacity) -> Void)
 }
@@ -90,20 +91,18 @@ private final class DetectorBox<Wrapped: Detector>: AnyDetectorBox {
 
   var detector: any Detector { wrapped }
 
-  func observe(_ event: Event, _ clusterState: ClusterState) {
-    wrapped.observe(event, clusterState)
-  }
+  func observe(_ event: Event, _ cluster: ClusterState) { wrapped.observe(event, cluster) }
 
   func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
     wrapped.restrict(&repeats, after: push)
   }
 
-  func advance(to second: Instant, _ clusterState: ClusterState) -> Bool {
-    wrapped.advance(to: second, clusterState)
+  func advance(to second: Instant, _ cluster: ClusterState) -> Bool {
+    wrapped.advance(to: second, cluster)
     return wrapped.isIdle
   }
 
-  func finish(_ clusterState: ClusterState) { wrapped.finish(clusterState) }
+  func finish(_ cluster: ClusterState) { wrapped.finish(cluster) }
   func forget(_ retention: Retention) { wrapped.forget(retention) }
   func forEachTable(_ body: (inout TableCapacity) -> Void) { wrapped.forEachTable(body) }
 }

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// All detectors of a run: one instance of each type named by the rule descriptors.
@@ -74,13 +75,13 @@ package struct DetectorSet {
     self.asksGaps = asksGaps
   }
 
-  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    nodes.observe(event, clusterState)
+  package mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    nodes.observe(event, cluster)
     if event.kind == .nodeStarted {
-      firstStarts[event.node] = clusterState.state(of: event.node).firstStart
+      firstStarts[event.node] = cluster.nodes[event.node].firstStart
     }
-    if asksGaps.contains(event.kind) { gaps.observe(event, clusterState) }
-    deliver(event, to: subscribers[event.kind.index], clusterState)
+    if asksGaps.contains(event.kind) { gaps.observe(event, cluster) }
+    deliver(event, to: subscribers[event.kind.index], cluster)
   }
 
   /// Narrows the repeats of an observed push to those that no detector needs; false if none may be skipped.
@@ -90,48 +91,47 @@ package struct DetectorSet {
     return nodes.restrict(&repeats, after: push)
   }
 
-  package mutating func observeApplication(_ event: Event, _ clusterState: ClusterState) {
-    deliver(
-      event, to: subscribers[event.kind.index].intersection(applicationObservers), clusterState)
+  package mutating func observeApplication(_ event: Event, _ cluster: ClusterState) {
+    deliver(event, to: subscribers[event.kind.index].intersection(applicationObservers), cluster)
   }
 
   @inline(__always)
   private mutating func deliver(
-    _ event: Event, to receivers: DetectorIndices, _ clusterState: ClusterState
+    _ event: Event, to receivers: DetectorIndices, _ cluster: ClusterState
   ) {
     active.formUnion(receivers)
-    for position in receivers { others[position].observe(event, clusterState) }
+    for position in receivers { others[position].observe(event, cluster) }
   }
 
   /// Advances only the detectors that observe applications, to a second before or after the servers' logs.
-  package mutating func advanceApplications(to second: Instant, _ clusterState: ClusterState) {
-    advance(timed.intersection(applicationObservers), to: second, clusterState)
+  package mutating func advanceApplications(to second: Instant, _ cluster: ClusterState) {
+    advance(timed.intersection(applicationObservers), to: second, cluster)
   }
 
   /// Advances all detectors to the given second.
   ///
   /// Call before the cluster state advances, so that operations are evaluated before their observations are dropped.
-  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    operations.advance(to: second, clusterState)
-    gaps.advance(to: second, clusterState)
-    nodes.advance(to: second, clusterState)
-    advance(timed, to: second, clusterState)
+  package mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    operations.advance(to: second, cluster)
+    gaps.advance(to: second, cluster)
+    nodes.advance(to: second, cluster)
+    advance(timed, to: second, cluster)
   }
 
   private mutating func advance(
-    _ detectors: DetectorIndices, to second: Instant, _ clusterState: ClusterState
+    _ detectors: DetectorIndices, to second: Instant, _ cluster: ClusterState
   ) {
     for position in active.intersection(detectors) {
-      let isIdle = others[position].advance(to: second, clusterState)
+      let isIdle = others[position].advance(to: second, cluster)
       if isIdle { active.remove(position) }
     }
   }
 
-  package mutating func finish(_ clusterState: ClusterState) {
-    operations.finish(clusterState)
-    gaps.finish(clusterState)
-    nodes.finish(clusterState)
-    for other in others { other.finish(clusterState) }
+  package mutating func finish(_ cluster: ClusterState) {
+    operations.finish(cluster)
+    gaps.finish(cluster)
+    nodes.finish(cluster)
+    for other in others { other.finish(cluster) }
   }
 
   package mutating func forget(_ retention: Retention) {
@@ -144,7 +144,7 @@ package struct DetectorSet {
   /// Calls `body` with the capacity of each bounded table of the detectors and the cluster state, and with the rules
   /// that depend on it.
   package mutating func forEachTable(
-    with clusterState: ClusterState, _ body: (inout TableCapacity, [Rule]) -> Void
+    with cluster: ClusterState, _ body: (inout TableCapacity, [Rule]) -> Void
   ) {
     func visit<One: Detector>(_ detector: inout One) {
       detector.forEachTable { body(&$0, Self.rules[ObjectIdentifier(One.self)] ?? []) }
@@ -157,13 +157,13 @@ package struct DetectorSet {
       other.forEachTable { body(&$0, rules) }
     }
     let readers = Self.instanceReaders.flatMap { Self.rules[ObjectIdentifier($0)] ?? [] }
-    clusterState.forEachTable { body(&$0, readers) }
+    cluster.forEachTable { body(&$0, readers) }
   }
 
   /// Each server's view of the cluster, in node order; `names` has the node names by number.
-  package func memberViews(_ clusterState: ClusterState, names: [String]) -> [MemberView] {
+  package func memberViews(_ cluster: ClusterState, names: NodeTable<String>) -> [MemberView] {
     others.lazy.compactMap { $0.detector as? RaftMemberRules }.first?.views(
-      clusterState, names: names) ?? []
+      cluster, names: names) ?? []
   }
 
   /// The rules of each type of detector.

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// A conclusion of a detector, as plain facts; the user-facing text comes from the rule's descriptor.
@@ -91,11 +92,11 @@ package struct Finding: Sendable {
   private static let quietMs = Tolerance.retryGap
 
   /// Returns the finding marked as healed at its last line if the node has since restarted or kept logging without it.
-  package func healedIfQuiet(_ clusterState: ClusterState) -> Finding {
+  package func healedIfQuiet(_ cluster: ClusterState) -> Finding {
     guard healed == false, logged == nil, let writer = from.isNone ? affected.first : from,
       !writer.isNone, let last = evidence.map(\.at).max()
     else { return self }
-    let state = clusterState.state(of: writer)
+    let state = cluster.nodes[writer]
     let isRestarted =
       rule.descriptor.consequence == .ofNodes && state.restarts.contains { $0.at > ended }
     guard

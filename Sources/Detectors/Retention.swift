@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 // Every 20 minutes, a live run computes a `Retention` from the same `LogAssessment` that a report uses: a horizon, and
@@ -36,7 +37,7 @@ package struct Retention: Sendable {
   /// Moves the horizon; what is hidden already stays hidden, even if it seems open now that its context is gone.
   package func advanced(
     to horizon: Instant, _ results: [OperationResult], _ assessment: Conclusions,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) -> Retention {
     var next = Retention()
     next.horizon = horizon
@@ -48,7 +49,7 @@ package struct Retention: Sendable {
     let shown = results.filter { shows($0.operation) }
     for result in shown {
       let findings = assessment.requests.findings(of: result)
-      if findings.contains(where: { $0.isOpen(clusterState) || $0.ended >= horizon }) {
+      if findings.contains(where: { $0.isOpen(cluster) || $0.ended >= horizon }) {
         next.operations.insert(result.operation.id)
       }
     }
@@ -62,7 +63,7 @@ package struct Retention: Sendable {
     }
     let findings = assessment.findings.filter(shows)
     for finding in findings {
-      let isOpen = finding.isOpen(clusterState)
+      let isOpen = finding.isOpen(cluster)
       if isOpen, finding.rule.descriptor.topic == .instance { starts.append(finding.began) }
       if isOpen || finding.ended >= horizon { next.keep(finding) }
     }
@@ -129,7 +130,7 @@ package struct Retention: Sendable {
   }
 
   func drops(_ episode: LogEpisode) -> Bool {
-    episode.healedAt ?? .distantPast < limit && drops(from: episode.opener, to: episode.latest)
+    !episode.healedAt.happened(since: limit) && drops(from: episode.opener, to: episode.latest)
   }
 
   func drops(_ finding: Finding) -> Bool {
@@ -139,14 +140,14 @@ package struct Retention: Sendable {
 
 extension Finding {
   /// True if the finding is ongoing, or may be a task.
-  package func isOpen(_ clusterState: ClusterState) -> Bool {
+  package func isOpen(_ cluster: ClusterState) -> Bool {
     if let disposition { return disposition.isTask }
     if let healed { return !healed }
     guard severity >= .warning,
       rule.descriptor.isStanding || rule.descriptor.topic == .nodes
         || rule.descriptor.topic == .logs
     else { return false }
-    return subject.instance.isNone || clusterState.isInUse(subject.instance)
+    return subject.instance.isNone || cluster.isInUse(subject.instance)
   }
 }
 

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 import Synchronization
 

@@ -1,10 +1,10 @@
-package import Analysis
+package import Events
 internal import CPatterns
 package import Primitives
 
 /// The built-in patterns, embedded in the executable both as YAML and as compiled tables.
 ///
-/// `Analysis` must not depend on this module, or every pattern edit would recompile it.
+/// `Events` must not depend on this module, or every pattern edit would recompile it.
 package enum ShippedPatterns {
   /// The SHA-256 of the YAML files, which is the first line of the tables.
   package static var hash: String {

@@ -1,7 +1,7 @@
 // Made by `make patterns` of texts/events.yml. Do not edit.
 // swift-format-ignore-file
 
-import Analysis
+import Events
 import Primitives
 
 extension EventMeaning {

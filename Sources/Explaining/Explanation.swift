@@ -1,5 +1,5 @@
-package import Analysis
 package import Detectors
+package import Events
 package import Primitives
 
 /// The result of explaining one record: the matching patterns and their meaning, or the closest patterns if none

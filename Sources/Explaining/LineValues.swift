@@ -1,4 +1,3 @@
-import Analysis
 import Primitives
 
 /// The instances, services and nodes that a line names, and the states that it gives them.

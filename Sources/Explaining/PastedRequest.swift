@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// An HTTP request outside an access log line, as written in documentation, a shell command or a message.

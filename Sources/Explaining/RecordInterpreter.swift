@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 
 /// Explains one record by matching it against every log it could come from.

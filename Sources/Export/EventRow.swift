@@ -1,6 +1,6 @@
-package import Analysis
-package import Primitives
+package import Events
 package import Outputs
+package import Primitives
 
 /// An event for export, with its time and its location in the logs.
 package struct EventRow: Sendable {

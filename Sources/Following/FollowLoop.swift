@@ -1,6 +1,6 @@
-package import Analysis
 package import Arguments
 import Console
+package import Events
 import Input
 import NacosAPI
 package import Outputs
@@ -136,7 +136,7 @@ package struct FollowLoop: ~Copyable {
   private mutating func checkNodeNames() {
     guard !hasCheckedNodeNames else { return }
     hasCheckedNodeNames = true
-    settings.checkNodeNames(live.run.nodeNames)
+    settings.checkNodeNames(Array(live.run.nodeNames))
   }
 
   /// Replaces the list of known issues to suppress.

@@ -36,9 +36,8 @@ extension FollowSession {
   /// - Throws: `UsageError` for an invalid receiver.
   package init(
     _ settings: FollowSettings, _ processEnvironment: ProcessEnvironment,
-    printingTo output: FollowOutput,
-    as stdoutOptions: RenderOptions, alertingAs options: RenderOptions,
-    publish: @escaping (Facts) -> Void
+    printingTo output: FollowOutput, as stdoutOptions: RenderOptions,
+    alertingAs options: RenderOptions, publish: @escaping (Facts) -> Void
   ) throws(UsageError) {
     let alarm = try FollowAlerts(settings, processEnvironment)
     let dates = DateLines(settings, processEnvironment)
@@ -56,8 +55,7 @@ extension FollowSession {
         }
         alarm?.enqueue(message, options)
         return true
-      },
-      printLine: { _ = output.offer($0) }, publish: publish,
+      }, printLine: { _ = output.offer($0) }, publish: publish,
       shouldStop: { processEnvironment.signal() != 0 || output.endsRun },
       setReport: { rendering.setReport($0) },
       alertConnection: { alarm?.enqueue(connection: $0, $1, rendering) },

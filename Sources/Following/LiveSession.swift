@@ -1,5 +1,5 @@
-import Analysis
 import Console
+import Events
 import Input
 import NacosAPI
 import Outputs

@@ -1,5 +1,5 @@
-package import Analysis
 package import Console
+package import Events
 import Input
 import NacosAPI
 package import Outputs

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Reads texts in both languages from a file under texts/.

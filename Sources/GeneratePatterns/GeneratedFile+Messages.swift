@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 // Generates the `Message`s of reports and alerts. Each placeholder is a parameter, so a wrong one does not compile.

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 
 // Generates the Swift sources for the texts of causes, node problems, events, reports and messages.
@@ -35,7 +35,7 @@ extension GeneratedFile {
     case "texts/syntax.yml":
       return try messages(reader, in: "Primitives", "", access: "package ")
     case "texts/patterns.yml":
-      return try messages(reader, in: "Analysis", "package " + primitives, access: "package ")
+      return try messages(reader, in: "Events", "package " + primitives, access: "package ")
     case "texts/input.yml": return try messages(reader, in: "Input", primitives)
     case "texts/usage.yml": return try messages(reader, in: "Arguments", primitives)
     case "texts/console.yml": return try shared("Console", imports: "import Input\n")
@@ -157,7 +157,7 @@ extension GeneratedFile {
     let ofPatterns = (root.entries ?? []).filter { $0.value["proves"] == nil }.map(\.key)
     try reader.file.check(root, EventKind.allCases.map(\.rawValue) + ofPatterns)
     var text = head(
-      "texts/events.yml", "import Analysis\nimport Primitives\n\nextension EventMeaning {")
+      "texts/events.yml", "import Events\nimport Primitives\n\nextension EventMeaning {")
     text +=
       "  /// The meaning of an event kind; nil for kinds that no pattern produces.\n"
     text += "  static func words(of kind: EventKind) -> EventMeaning? {\n    switch kind {\n"

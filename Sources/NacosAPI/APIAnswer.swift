@@ -1,8 +1,8 @@
-import Analysis
 import Detectors
+import Events
 import JSON
-import Primitives
 import Outputs
+import Primitives
 
 /// Parses the answers to each `APIQuestion`.
 ///

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Outputs
 
 /// The generation of the HTTP API of Nacos.

@@ -1,6 +1,6 @@
-import Analysis
 import Console
 import Detectors
+import Events
 import Outputs
 import Primitives
 

@@ -1,5 +1,5 @@
-import Analysis
 package import Arguments
+import Events
 import Input
 import Outputs
 

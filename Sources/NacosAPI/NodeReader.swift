@@ -1,5 +1,4 @@
 import Alerts
-import Analysis
 import Console
 import Outputs
 import Primitives

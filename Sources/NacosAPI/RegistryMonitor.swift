@@ -1,4 +1,3 @@
-import Analysis
 package import Console
 package import Outputs
 import Primitives
@@ -117,9 +116,7 @@ package final class RegistryMonitor {
   }
 
   /// Blocks until `hasSettled`.
-  package func finishFirstRead() {
-    while !hasSettled, step() {}
-  }
+  package func finishFirstRead() { while !hasSettled, step() {} }
 
   /// Whether the answers alone show that waiting cannot make a check pass.
   package var isUnknownAddress: Bool {

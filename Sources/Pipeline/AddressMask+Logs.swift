@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 import Input
 package import Outputs
 import Primitives

@@ -1,7 +1,8 @@
-import Analysis
+import Cluster
 import Detectors
-import Primitives
+import Events
 import Outputs
+import Primitives
 
 /// Merges events into one timeline and feeds them to the cluster state and the rules.
 ///
@@ -11,7 +12,7 @@ final class Analyzer {
   let clusterState: ClusterState
   var detectors: DetectorSet
   /// The names of servers and applications, indexed by node id; index 0 is unused.
-  private(set) var nodeNames: [String]
+  private(set) var nodeNames: NodeTable<String>
   /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
   private(set) var traces: [TraceEventCollector] = []
   /// Selects the traced instances for the listing store, and caches the result for each name.
@@ -54,7 +55,7 @@ final class Analyzer {
 
   init(_ setup: TimelineSetup, limits: [(String, String, Int64)], patterns: PatternSet) {
     let nodes = Array(setup.nodes[..<setup.serverCount])
-    nodeNames = [""] + nodes.map(\.name)
+    nodeNames = NodeTable([""] + nodes.map(\.name))
     timeline = Timeline(nodes: nodes, options: setup.options)
     clusterState = ClusterState(nodeCount: nodes.count, nodeNames: timeline.names)
     detectors = DetectorSet(nodeCount: nodes.count, limits: limits, patterns: patterns)
@@ -131,7 +132,7 @@ final class Analyzer {
       switch step {
       case .event:
         clusterState.prefetch(
-          timeline.upcoming.client, timeline.upcoming.service, onNode: timeline.upcomingNode)
+          timeline.upcoming.client, timeline.upcoming.service, on: timeline.upcomingNode)
         observe(&event)
         budget &-= 1
         if event.kind == .push { budget &-= skipRepeats(of: &event, budget: budget) }
@@ -143,7 +144,7 @@ final class Analyzer {
   /// Skips the following pushes of the same list that would change nothing, and returns their number.
   private func skipRepeats(of push: inout Event, budget: Int) -> Int {
     guard timeline.upcoming.service == push.service, eventLog == nil, traces.isEmpty,
-      Int(push.node.rawValue) <= clusterState.nodeCount,
+      clusterState.role(of: push.node) == .server,
       var repeats = clusterState.repeats(of: &push), detectors.restrict(&repeats, after: push)
     else { return 0 }
     let count = timeline.skip(repeats, of: &push, budget: budget) { [log = clusterState.pushLog] in
@@ -195,7 +196,7 @@ final class Analyzer {
       if event.flags.contains(.routine) { return }
     }
     events &+= 1
-    let isApplication = Int(event.node.rawValue) > clusterState.nodeCount
+    let isApplication = clusterState.role(of: event.node) == .application
     if !isApplication || clusterState.nodeCount == 0 { recordSpanAndVersion(&event) }
     // The timeline has skipped the timeline-only events of servers that were on time.
     if isApplication || event.flags.contains(.late), event.kind.isForTimelineOnly, traces.isEmpty {
@@ -254,7 +255,7 @@ final class Analyzer {
       return
     }
     for node in clusterState.servers { clusterState.updateClock(of: node, from: &timeline) }
-    clusterState.updateRoundTrips(from: &timeline)
+    timeline.takeRoundTrips(clusterState.observations.record)
     detectors.advance(to: second, clusterState)
     clusterState.listings.advance(to: second, clusterState, &traceFilter)
     clusterState.advance(to: second)
@@ -320,7 +321,7 @@ final class Analyzer {
     // Free memory for the final evaluation of the rules.
     timeline.forgetEvents()
     for node in clusterState.servers {
-      clusterState.setClock(node, timeline.confirmedClock(of: node))
+      clusterState.clocks.setClock(node, timeline.confirmedClock(of: node))
     }
     clusterState.nodeNames = timeline.names
     if let last = lastAt { clusterState.advance(to: last) }

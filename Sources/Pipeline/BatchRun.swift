@@ -1,7 +1,8 @@
-package import Analysis
+import Cluster
+package import Events
 import Input
-package import Primitives
 package import Outputs
+package import Primitives
 
 /// Analyses a fixed set of logs from start to end and builds the report.
 package struct BatchRun {
@@ -24,7 +25,7 @@ package struct BatchRun {
   private var onDisk: Int64 = 0
   var analyzer: Analyzer
   /// Node names indexed by node id; index 0 is unused.
-  package var nodeNames: [String] { analyzer.nodeNames }
+  package var nodeNames: NodeTable<String> { analyzer.nodeNames }
 
   /// The namespaces that the logs read so far name.
   package var namespaces: Set<String> { analyzer.clusterState.names.namespaces }
@@ -255,7 +256,7 @@ package struct BatchRun {
   private func passWithoutClockStep() -> BatchRun? {
     guard let (node, step) = newClockStep else { return nil }
     var corrected = plan
-    corrected.addClockStep(step, of: nodeNames[Int(node.rawValue)])
+    corrected.addClockStep(step, of: nodeNames[node])
     var probe = LogKindProbe(patterns.patterns)
     return BatchRun(corrected, patterns, found, input, &probe, tracing: subject)
   }
@@ -328,7 +329,7 @@ package struct BatchRun {
   /// no name matches exactly. Both lists are empty if nothing is traced.
   package func traced(_ report: Facts) -> (rows: [TraceRow], timelines: [Facts.Timeline]) {
     let state = analyzer.clusterState
-    if let node = state.servers.first(where: { nodeNames[Int($0.rawValue)] == subject?.text }) {
+    if let node = state.servers.first(where: { nodeNames[$0] == subject?.text }) {
       let rows = searchedRows(excluding: []) { writer in
         guard state.servers.contains(writer) else { return [] }
         return (writer == node ? state.servers.filter { $0 != node } : [node]).flatMap {
@@ -394,7 +395,7 @@ package struct BatchRun {
       search.subjects = subjects(source.run.node)
       guard !search.subjects.isEmpty else { continue }
       var row = TraceRow()
-      row.node = InputText(nodeNames[Int(source.run.node.rawValue)])
+      row.node = InputText(nodeNames[source.run.node])
       row.log = InputText(source.run.kind.name)
       search.scan(
         source.stream, row,

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Tracks which pattern produced each event of one source, for the `events` command.

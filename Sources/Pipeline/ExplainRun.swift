@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Explaining
 package import Input
 package import Primitives

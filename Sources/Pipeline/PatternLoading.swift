@@ -1,5 +1,5 @@
-package import Analysis
 import EmbeddedPatterns
+package import Events
 import Input
 import Primitives
 

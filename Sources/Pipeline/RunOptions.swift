@@ -1,9 +1,9 @@
-package import Analysis
 import Detectors
+package import Events
 import Explaining
 package import Input
-package import Primitives
 package import Outputs
+package import Primitives
 
 /// The settings of a run, derived from the command-line options before any log is read.
 package struct RunOptions: Sendable {

@@ -1,7 +1,7 @@
-package import Analysis
+package import Events
 import Input
-import Primitives
 package import Outputs
+import Primitives
 
 /// Checks the lines that a report cites against the log files, even if those were moved or rotated.
 package struct VerificationRun {

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 package import Diagnosis
+import Events
 package import Primitives
 
 /// The offlines and removals after which the client ran on, and what came of them.

@@ -1,6 +1,6 @@
-import Analysis
 import Detectors
 import Diagnosis
+import Events
 package import Primitives
 
 extension SyncDelays {

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 package import Diagnosis
+import Events
 package import Primitives
 
 /// Applies a threshold to the deliveries of all changes: registrations, offlines, onlines and removals.

@@ -1,5 +1,5 @@
-import Analysis
 package import Arguments
+import Cluster
 package import Console
 package import Input
 package import Outputs

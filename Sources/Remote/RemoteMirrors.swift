@@ -63,8 +63,7 @@ package final class RemoteMirrors {
   private var active: [MirrorConnection] { addresses.flatMap(\.connections) }
 
   /// Does the work that is due without waiting, and returns whether a copy has changed.
-  @discardableResult
-  package func poll(now: Int64) -> Bool {
+  @discardableResult package func poll(now: Int64) -> Bool {
     guard directory != nil else { return false }
     for address in addresses {
       address.pollOtherPods(now: now)
@@ -114,9 +113,7 @@ package final class RemoteMirrors {
   package func setMask(_ mask: AddressMask?) { processEnvironment.mask = mask }
 
   /// Records that everything on disk was read, so that dropping it at the size limit loses nothing.
-  package func markRead() {
-    for node in nodes { node.mirror.markRead() }
-  }
+  package func markRead() { for node in nodes { node.mirror.markRead() } }
 
   /// Ends all commands and removes the copies.
   package func close() {

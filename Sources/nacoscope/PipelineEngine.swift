@@ -1,7 +1,7 @@
-import Analysis
 import Arguments
 import Console
 import Detectors
+import Events
 import Explaining
 import Export
 import Following
@@ -75,7 +75,7 @@ class PipelineEngine: AnalysisEngine {
     _ run: inout BatchRun, _ options: Options, _ processEnvironment: ProcessEnvironment,
     while goesOn: () -> Bool = { true }
   ) -> Facts {
-    IneffectiveOptionWarnings.warn(options, nodes: run.nodeNames, processEnvironment)
+    IneffectiveOptionWarnings.warn(options, nodes: Array(run.nodeNames), processEnvironment)
     let progress = ProgressLine(options, processEnvironment)
     let report = run.run { reached in
       progress.show(reached)
@@ -118,8 +118,7 @@ class PipelineEngine: AnalysisEngine {
     guard let alarm = session.alarm, !receivers.isEmpty else { return }
     let file = receivers.joined(separator: ", ")
     attemptReload(session, RunWords.reloaded(file: file), or: RunWords.oldAlerts) {
-      () throws(UsageError) in
-      try alarm.reload(session.settings)
+      () throws(UsageError) in try alarm.reload(session.settings)
     }
   }
 

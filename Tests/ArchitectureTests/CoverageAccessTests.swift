@@ -5,7 +5,7 @@ import Testing
 struct CoverageAccessTests {
   @Test("No other file of Cluster reads it; the compiler keeps it from later modules")
   func readers() throws {
-    let folder = SourceFile.root.appending(path: "Analysis/Cluster")
+    let folder = SourceFile.root.appending(path: "Cluster")
     let readers = try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter {
       try $0.hasSuffix(".swift")
         && String(contentsOf: folder.appending(path: $0), encoding: .utf8).contains("extent(of:")

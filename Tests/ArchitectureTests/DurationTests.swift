@@ -4,7 +4,7 @@ import Testing
 @Suite("Durations are defined in the Timing layer, or named as our own")
 struct DurationTests {
   private static let folders = [
-    "Analysis/Cluster/", "Detectors/", "JSON/", "Diagnosis/", "Questions/", "Live/", "Documents/",
+    "Cluster/", "Detectors/", "JSON/", "Diagnosis/", "Questions/", "Live/", "Documents/",
     "Wording/",
     "Outputs/",
   ]
@@ -68,7 +68,7 @@ struct DurationTests {
 
   @Test("Each timer names its source", arguments: ["NacosTiming", "ExternalTiming"])
   func timerSources(_ type: String) throws {
-    let file = SourceFile.root.appending(path: "Analysis/Timing/\(type).swift")
+    let file = SourceFile.root.appending(path: "Events/Timing/\(type).swift")
     let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
     let timers = lines.indices.filter { lines[$0].contains(": Int64") }
     #expect(timers.count > 5)

@@ -5,7 +5,7 @@ import Testing
 struct LayerTests {
   /// The layers in the order of the data flow, each with the layers that it may use.
   ///
-  /// The later modules have no layers inside, and Package.swift keeps them in order.
+  /// Package.swift keeps the modules in order, but cannot see their folders. The later modules have no layers inside.
   private static let layers: KeyValuePairs<String, Set<String>> = [
     "Bytes": [],
     "Collections": ["Bytes"],
@@ -19,13 +19,16 @@ struct LayerTests {
     "Timing": [],
     "Records": ["Bytes", "Pcre", "Secrets", "Recognition"],
     "Patterns": ["Bytes", "Digest", "Pcre", "Yaml", "Recognition", "Records"],
-    "Events": ["Bytes", "Pcre", "Secrets", "Recognition", "Records", "Patterns"],
-    "Timelines": ["Bytes", "Timing", "Recognition", "Records", "Events"],
+    "Extraction": [
+      "Bytes", "Collections", "Pcre", "Secrets", "Recognition", "Records", "Patterns",
+    ],
+    "Timelines": ["Bytes", "Timing", "Recognition", "Records", "Extraction"],
     "Cluster": [
-      "Bytes", "Collections", "Timing", "Pcre", "Recognition", "Records", "Events", "Timelines",
+      "Bytes", "Collections", "Timing", "Pcre", "Recognition", "Records", "Extraction", "Timelines",
     ],
     "Detectors": [
-      "Bytes", "Collections", "Timing", "Recognition", "Records", "Patterns", "Events", "Timelines",
+      "Bytes", "Collections", "Timing", "Recognition", "Records", "Patterns", "Extraction",
+      "Timelines",
       "Cluster",
     ],
   ]
@@ -34,9 +37,9 @@ struct LayerTests {
   private static func layer(of path: String) -> String? {
     let parts = path.split(separator: "/").map(String.init)
     switch parts[0] {
-    case "Primitives", "Analysis": return parts.count > 2 ? parts[1] : nil
+    case "Primitives", "Events": return parts.count > 2 ? parts[1] : nil
     case "Input": return parts.count == 2 ? nil : parts[1] == "Preprocessing" ? parts[1] : parts[0]
-    case "Detectors": return parts[0]
+    case "Cluster", "Detectors": return parts[0]
     default: return nil
     }
   }
@@ -90,11 +93,11 @@ struct LayerTests {
   @Test("A reference to a later layer is found in code, but not in comments or strings")
   func detection() {
     let files = [
-      ("Analysis/Events/A.swift", "package struct Late {}"),
+      ("Events/Extraction/A.swift", "package struct Late {}"),
       ("Primitives/Bytes/B.swift", "let text = \"\\(Late())\""),
       ("Primitives/Bytes/C.swift", "let text = \"Late\" // Late"),
     ].map { SourceFile(path: $0, layer: Self.layer(of: $0) ?? "", text: Data($1.utf8)) }
     #expect(
-      violations(in: files) == ["Primitives/Bytes/B.swift: Late of Events"])
+      violations(in: files) == ["Primitives/Bytes/B.swift: Late of Extraction"])
   }
 }

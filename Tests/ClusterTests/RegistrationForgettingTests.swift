@@ -1,8 +1,9 @@
+import Events
 import Primitives
 import Scenarios
 import Testing
 
-@testable import Analysis
+@testable import Cluster
 
 @Suite("A live run keeps only the old registrations that decide what the nodes hold")
 struct RegistrationForgettingTests {

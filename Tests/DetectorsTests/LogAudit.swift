@@ -1,6 +1,7 @@
-import Analysis
+import Events
 import Primitives
 
+@testable import Cluster
 @testable import Detectors
 
 /// Runs each detector by itself, and records the logs that it asks `Coverage` about.
@@ -70,5 +71,14 @@ struct LogAudit {
 
   private func pairs(_ logs: (Entry) -> Set<LogKind>) -> Set<String> {
     Set(entries.flatMap { entry in logs(entry).map { "\(type(of: entry.detector)): \($0.name)" } })
+  }
+}
+
+extension Coverage {
+  /// The logs that were asked about since the last call.
+  fileprivate func takeAskedLogs() -> [LogKind] {
+    defer { cluster.askedLogs = 0 }
+    return cluster.askedLogs == 0
+      ? [] : LogKind.allCases.filter { cluster.askedLogs >> $0.rawValue & 1 == 1 }
   }
 }

@@ -1,6 +1,6 @@
-import Diagnosis
-import Analysis
+import Cluster
 import Detectors
+import Diagnosis
 import Primitives
 import Scenarios
 import Testing

@@ -1,5 +1,5 @@
-import Analysis
 import EmbeddedPatterns
+import Events
 import Foundation
 import Primitives
 import Synchronization

@@ -2,7 +2,7 @@ import EmbeddedPatterns
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 @testable import Outputs
 @testable import Samples
 @testable import Wording

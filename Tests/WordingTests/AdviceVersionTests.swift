@@ -3,8 +3,8 @@ import EmbeddedPatterns
 import Primitives
 import Testing
 
-@testable import Analysis
 @testable import Detectors
+@testable import Events
 @testable import Samples
 
 @Suite("The built-in advice fits each version")

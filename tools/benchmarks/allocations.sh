@@ -52,10 +52,10 @@ profile, report = (json.load(open(name)) for name in sys.argv[1:])
 # it is told by the classes of the loop.
 declared = re.compile(r"^(?:package |public |final |indirect )*(?:struct|class|enum) (\w+)", re.M)
 layers = {}
-modules = ["Primitives", "Input", "Analysis", "Detectors"]
+modules = ["Primitives", "Input", "Events", "Cluster", "Detectors"]
 for module in modules:
     for file in Path("Sources", module).rglob("*.swift"):
-        is_one_layer = module in ("Input", "Detectors") and file.parts[2] != "Preprocessing"
+        is_one_layer = module in ("Input", "Cluster", "Detectors") and file.parts[2] != "Preprocessing"
         for name in declared.findall(file.read_text()):
             layers[name] = module if is_one_layer else file.parts[2]
 prefixes = "|".join(f"{len(module)}{module}" for module in modules)
@@ -67,7 +67,7 @@ def layer(frame):
 def within(names, classes):
     return [layer(f) in names or bool(re.search(r": \$s(%s)" % classes, f)) for f in profile["ftbl"]]
 
-early = within({"Input", "Recognition", "Records", "Patterns", "Events"}, "8Pipeline(10FileSource)")
+early = within({"Input", "Recognition", "Records", "Patterns", "Extraction"}, "8Pipeline(10FileSource)")
 late = within({"Timelines", "Cluster", "Detectors"}, "4JSON|9Diagnosis|9Questions|4Live|9Documents|7Wording|7Outputs|8Pipeline8Analyzer")
 # The first lines of a file are looked at more closely, however long it is.
 first = [bool(re.search(r": \$s5Input(?:14LineNormalizer|9FileProbe)", f)) for f in profile["ftbl"]]

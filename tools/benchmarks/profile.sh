@@ -34,4 +34,4 @@ done
 # Without the functions that never ran, and the thunks whose names hold the path of this clone.
 "$toolchain/bin/llvm-profdata" merge --sparse --no-function=/ -o tools/benchmarks/hot.profdata "$work"/*.profraw
 # `swift build` does not know that these depend on the profile.
-rm -rf .build/{,static/}release/{Primitives,Input,Analysis,Detectors}.build
+rm -rf .build/{,static/}release/{Primitives,Input,Events,Cluster,Detectors}.build

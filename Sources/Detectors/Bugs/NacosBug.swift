@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Primitives
 
 /// A row of patterns/bugs.yml, which explains the fields.

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The times in which a node's process did not run.
@@ -9,7 +10,7 @@ extension NodeProblemFinder {
   mutating func addRestarts() {
     for start in absences where start.rule == .nodeRestarted {
       guard let node = start.affected.first else { continue }
-      let state = cluster.state(of: node)
+      let state = cluster.nodes[node]
       // The previous start, or the beginning of the log.
       let before = state.started.last { $0.at < start.ended }?.at ?? state.firstSeen ?? .distantPast
       let stops = state.stopping.filter { $0.at > before && $0.at < start.ended }
@@ -51,7 +52,7 @@ extension NodeProblemFinder {
   func extendUntilServing(_ one: inout NodeProblem) {
     guard one.kind == .down, one.isOver, !one.hasLeft, one.ended > one.began,
       let node = one.nodes.first,
-      let up = cluster.state(of: node).started.first(where: {
+      let up = cluster.nodes[node].started.first(where: {
         $0.at > one.began && abs($0.at - one.ended) <= Tolerance.recovery
       })?.at,
       case let end = cluster.history(of: node).serviceBegin(afterStartAt: up, asOf: now), end > up
@@ -64,8 +65,7 @@ extension NodeProblemFinder {
   ///
   /// It dates the downtime when the node's own logs do not.
   private func missed(_ node: NodeID, until start: Finding) -> Finding? {
-    let before =
-      cluster.state(of: node).started.last { $0.at < start.ended }?.at ?? .distantPast
+    let before = cluster.nodes[node].started.last { $0.at < start.ended }?.at ?? .distantPast
     let losses = absences.borrowed.filter {
       $0.rule == .memberFlapping && $0.began > before && $0.began < start.ended
         && abs($0.ended - start.ended) <= Tolerance.recovery
@@ -80,25 +80,25 @@ extension NodeProblemFinder {
     let shutdown = cluster.shutdown
     for node in cluster.servers {
       // Applications may be stopped at any time.
-      guard let stop = cluster.lastStop(of: node),
+      guard let stop = cluster.nodes[node].lastStop,
         shutdown == nil || stop.at < shutdown ?? stop.at,
-        cluster.departure(of: node) == nil
+        cluster.membership.departure(of: node) == nil
       else { continue }
       let goesOn = cluster.servers.contains { other in
         guard other != node else { return false }
-        if let later = cluster.lastStop(of: other) {
+        if let later = cluster.nodes[other].lastStop {
           return later.at > stop.at + Tolerance.recovery
         }
-        let seen = cluster.state(of: other).lastSeen ?? .distantPast
+        let seen = cluster.nodes[other].lastSeen ?? .distantPast
         return seen > stop.at + Self.stoppingMs
       }
       guard
-        goesOn || cluster.failedToStart(node) || isMissed(node, since: now)
+        goesOn || cluster.nodes[node].failedToStart || isMissed(node, since: now)
       else { continue }
       var down = NodeProblem(
         kind: .down, nodes: [node], began: stop.at, ended: max(now, stop.at), isOver: false,
         verdict: .proved, evidence: [stop], isOrderly: true)
-      down.isStarting = cluster.state(of: node).isStarting(at: now)
+      down.isStarting = cluster.nodes[node].isStarting(at: now)
       append(concluded(down, from: [.hasEnded: true, .isAbsent: true]))
     }
   }
@@ -109,7 +109,9 @@ extension NodeProblemFinder {
       guard loss.rule == .memberFlapping, loss.to == node, loss.healed != true, loss.began <= moment
       else { return false }
       return loss.variant == .list
-        || loss.evidence.contains { now - $0.at <= cluster.tolerance(at: now).firstFailure }
+        || loss.evidence.contains {
+          now - $0.at <= cluster.membership.tolerance(at: now).firstFailure
+        }
     }
   }
 
@@ -130,7 +132,7 @@ extension NodeProblemFinder {
 
   /// The start of the new process that ended the silence, if any; it may have failed, or not be up when the logs end.
   func newProcess(ending silence: Finding) -> Instant? {
-    let state = cluster.state(of: silence.affected[0])
+    let state = cluster.nodes[silence.affected[0]]
     return ([state.processStart] + state.processStarts).first { start in
       start > silence.began && start <= silence.ended + Tolerance.longestStart
         && !state.stopping.contains { $0.at > silence.began && $0.at < start }
@@ -140,13 +142,14 @@ extension NodeProblemFinder {
   mutating func addSilences() {
     for silence in silences {
       let (node, start) = (silence.affected[0], newProcess(ending: silence))
-      let (state, isNew) = (cluster.state(of: node), start != nil)
+      let (state, isNew) = (cluster.nodes[node], start != nil)
       var one = NodeProblem(silence)
       if let start { one.ended = max(one.ended, start) }
       let isMissed = isMissed(node, since: one.ended)
       // The first lines of a new process need not say that it is one, but peers reach a resumed node at once.
       let hasResumed =
-        one.isOver && !(isMissed && now - one.ended < cluster.tolerance(at: now).detection)
+        one.isOver
+        && !(isMissed && now - one.ended < cluster.membership.tolerance(at: now).detection)
       var signs: NodeSigns = [.isMissed: true, .isAbsent: true]
       if isNew || hasResumed && cluster.coverage.showsStart(of: node, at: silence.ended) {
         signs[.hasEnded] = isNew
@@ -186,11 +189,13 @@ extension NodeProblemFinder {
     var current: Set<Int> = []
     var loss: (began: Instant, parts: Set<Int>)?
     // A member that an operator removes no longer counts.
-    let departures = cluster.servers.compactMap(cluster.departure).map { ($0, -1, false) }
+    let departures = cluster.servers.compactMap(cluster.membership.departure).map {
+      ($0, -1, false)
+    }
     for (at, index, isStart) in (changes + departures).sorted(by: { $0.0 < $1.0 }) {
       if isStart { current.insert(index) } else { current.remove(index) }
-      let members = current.filter { cluster.wasMember(away[$0].nodes[0], at: at) }
-      if cluster.leavesNoMajority(Set(members.map { away[$0].nodes[0] }).count, at: at) {
+      let members = current.filter { cluster.membership.wasMember(away[$0].nodes[0], at: at) }
+      if cluster.membership.leavesNoMajority(Set(members.map { away[$0].nodes[0] }).count, at: at) {
         loss = (loss?.began ?? at, members.union(loss?.parts ?? []))
       } else if let (began, parts) = loss.take() {
         addLostMajority(parts.sorted().map { away[$0] }, from: began, until: at)
@@ -205,9 +210,8 @@ extension NodeProblemFinder {
     let nodes = Set(parts.flatMap(\.nodes)).sorted()
     let noticed = from + Tolerance.raftNotice
     let hasWitness = cluster.servers.contains {
-      !nodes.contains($0) && cluster.wasMember($0, at: from) && hasDataPort($0)
-        && !cluster.state(of: $0).isV1(at: from)
-        && cluster.state(of: $0).lastSeen ?? .distantPast >= noticed
+      !nodes.contains($0) && cluster.membership.wasMember($0, at: from) && hasDataPort($0)
+        && !cluster.nodes[$0].isV1(at: from) && cluster.nodes[$0].lastSeen.happened(since: noticed)
     }
     guard hasWitness, until ?? now >= noticed else { return }
     let problem = NodeProblem(
@@ -218,13 +222,5 @@ extension NodeProblemFinder {
     one.evidence = Array(symptoms.prefix(2)) + parts.compactMap(\.evidence.first)
     if symptoms.isEmpty { one.verdict = min(one.verdict, .likely) }
     append(one)
-  }
-}
-
-extension ClusterState {
-  func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
-    let count = memberCount(at: moment)
-    // Two nodes are usually a part of a cluster whose list of members was not read.
-    return count > 2 && 2 * awayCount >= count
   }
 }

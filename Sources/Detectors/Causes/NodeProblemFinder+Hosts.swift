@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The times in which several nodes stood still together, as they do on one host.
@@ -33,7 +34,7 @@ extension NodeProblemFinder {
     guard nodes.count > 1, let from = group.map(\.from).min(), let until = group.last?.end.at else {
       return nil
     }
-    let period = from...(until + cluster.tolerance(at: until).firstFailure)
+    let period = from...(until + cluster.membership.tolerance(at: until).firstFailure)
     let isNoticed = absences.borrowed.contains {
       $0.rule == .memberFlapping && period.contains($0.began)
     }
@@ -42,7 +43,8 @@ extension NodeProblemFinder {
     else { return nil }
     // Without a witness, a longer one is a machine that slept, or a file that was left out.
     guard
-      until - from <= Self.plannedMs || nodes.count < cluster.readMemberCount(at: from) && isNoticed
+      until - from <= Self.plannedMs
+        || nodes.count < cluster.membership.readMemberCount(at: from) && isNoticed
     else { return nil }
     return NodeProblem(
       kind: .unidentified, nodes: nodes, began: from, ended: until, isOver: true,
@@ -51,7 +53,7 @@ extension NodeProblemFinder {
   }
 
   private func standstills(of node: NodeID, _ silences: [Finding]) -> [Standstill] {
-    let state = cluster.state(of: node)
+    let state = cluster.nodes[node]
     let missed = silences.filter { $0.affected == [node] }
     var all = missed.compactMap { one in
       one.evidence.last.map { Standstill(node: node, from: one.began, end: $0, isCertain: true) }
@@ -72,7 +74,8 @@ extension NodeProblemFinder {
       let period = one.from...max(one.from, one.end.at)
       // The first lines of a new process need not say that it is one, but peers reach a resumed node at once.
       let mayBeNew =
-        isMissed(node, since: one.end.at) && now - one.end.at < cluster.tolerance(at: now).detection
+        isMissed(node, since: one.end.at)
+        && now - one.end.at < cluster.membership.tolerance(at: now).detection
       return state.runsContinuously(
         from: one.from - Tolerance.longestStop, to: one.end.at + Tolerance.longestStart)
         && !mayBeNew && cluster.coverage.showsStart(of: node, at: one.end.at)

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The times in which nodes lost each other, and nothing about the nodes themselves explains that.
@@ -17,7 +18,7 @@ extension NodeProblemFinder {
     while let first = losses.first {
       if addCommonFault(&losses) { continue }
       // Group the losses that overlap in time. One peer may notice a short pause only after another saw it end.
-      let tolerance = cluster.tolerance(at: first.began)
+      let tolerance = cluster.membership.tolerance(at: first.began)
       var group = [first]
       var ended = first.ended
       for loss in losses.dropFirst()
@@ -42,13 +43,13 @@ extension NodeProblemFinder {
   private mutating func addCommonFault(_ losses: inout [Finding]) -> Bool {
     let first = losses[0]
     let group = losses.prefix { $0.began <= min(first.ended, first.began + Tolerance.recovery) }
-    let members = cluster.servers.filter { cluster.wasMember($0, at: first.began) }
+    let members = cluster.servers.filter { cluster.membership.wasMember($0, at: first.began) }
     let count = members.count
     guard count > 2, Set(group.map(\.pair)).count == count * (count - 1) / 2 else { return false }
     var all = makeProblem(of: members, Array(group))
     var signs = ownSigns(in: all)
     (signs[.isMissed], signs[.isOfAll]) = (true, true)
-    let checks = cluster.servers.compactMap { cluster.state(of: $0).checksIdentity }
+    let checks = cluster.servers.compactMap { cluster.nodes[$0].checksIdentity }
       .filter { abs($0.at - first.began) <= Tolerance.recovery }
     if !checks.isEmpty, !all.isOver {
       signs[.checksIdentity] = true
@@ -82,7 +83,8 @@ extension NodeProblemFinder {
     let running = runningMembers(during: one)
     // A direction has failed some seconds before it counts as lost.
     let lost =
-      cluster.failingDirections(in: one.period) + losses.map { Direction(from: $0.from, to: $0.to) }
+      cluster.links.failingDirections(in: one.period)
+      + losses.map { Direction(from: $0.from, to: $0.to) }
     let groups = NodeGroups(of: running, lost: Set(lost))
     guard groups.minority.count > 1, groups.groups[0].count > 1 else { return nil }
     one.nodes = groups.minority
@@ -96,20 +98,22 @@ extension NodeProblemFinder {
     (signs[.isMissed], signs[.isOfGroup]) = (true, true)
     let leaderless = one.nodes.map { lacksLeader($0, during: one) }
     signs[.lacksLeader] = leaderless.contains(true) ? true : leaderless.contains(nil) ? nil : false
-    let awayCount = cluster.readMemberCount(at: one.began) - running.count
+    let awayCount = cluster.membership.readMemberCount(at: one.began) - running.count
     signs[.lacksMajority] = groups.hasMajority(
-      of: cluster.memberCount(at: one.began), awayCount: awayCount
+      of: cluster.membership.memberCount(at: one.began), awayCount: awayCount
     ).map(!)
     if signs[.lacksLeader] == false { signs[.lacksMajority] = nil }
     // A member whose logs are missing may be on either side.
-    if cluster.unreadMemberCount(at: one.began) > 0 { one.verdict = min(one.verdict, .likely) }
+    if cluster.coverage.unreadMemberCount(at: one.began) > 0 {
+      one.verdict = min(one.verdict, .likely)
+    }
     one.port = port(.sync, of: one.nodes[0])
     return concluded(one, from: signs, likeliest: .split)
   }
 
   private func runningMembers(during problem: NodeProblem) -> [NodeID] {
     cluster.servers.filter { node in
-      cluster.wasMember(node, at: problem.began)
+      cluster.membership.wasMember(node, at: problem.began)
         && !found.borrowed.contains {
           $0.definition.place == .process && $0.nodes.contains(node)
             && $0.blockage.window(for: [.distro])?.overlaps(problem.period) == true
@@ -122,7 +126,7 @@ extension NodeProblemFinder {
     var one = pair
     let others = unread.filter {
       one.nodes.contains($0.from)
-        && abs($0.began - one.began) <= cluster.tolerance(at: one.began).oneFault
+        && abs($0.began - one.began) <= cluster.membership.tolerance(at: one.began).oneFault
     }
     // A single unknown address may be that of the other node, if no line gives that.
     let mayBeSameLink =
@@ -147,7 +151,7 @@ extension NodeProblemFinder {
     }
     // Without a third node, and unless raft failed too, one closed port of either would look the same. A member whose
     // logs are missing may have lost one of the two as well.
-    if cluster.unreadMemberCount(at: one.began) > 0
+    if cluster.coverage.unreadMemberCount(at: one.began) > 0
       || cluster.nodeCount < 3
         && one.nodes.allSatisfy({ hasDataPort($0) && !hasRaftFailed($0, during: one) })
     {
@@ -165,11 +169,12 @@ extension NodeProblemFinder {
   /// The problem of the node that is common to all losses of a group.
   private func problem(of node: NodeID, _ group: [Finding], unread: [Finding]) -> NodeProblem {
     var one = makeProblem(of: [node], group)
-    let state = cluster.state(of: node)
+    let state = cluster.nodes[node]
     let missesPeers =
       group.contains { $0.from == node } || unread.contains { $0.from == node && one.overlaps($0) }
     let isUnobserved =
-      state.lastSeen == nil || group.allSatisfy { cluster.isDisconnected(node, at: $0.began) }
+      state.lastSeen == nil
+      || group.allSatisfy { cluster.coverage.isDisconnected(node, at: $0.began) }
     var signs = ownSigns(in: one)
     (signs[.isMissed], signs[.lacksLeader]) = (true, lacksLeader(node, during: one))
     let isLong = one.ended - one.began >= Tolerance.elections
@@ -178,7 +183,7 @@ extension NodeProblemFinder {
     if !missesPeers, hasStarted(state, during: one) {
       signs = [.isMissed: true, .isAbsent: true, .hasEnded: true]
       one.isStarting = !one.isOver && state.isStarting(at: now)
-      one.lacksEarlierLogs = state.firstSeen ?? .distantPast > one.began
+      one.lacksEarlierLogs = state.firstSeen.happened(after: one.began)
     } else if missesPeers || isLong && signs[.runsLate] == false {
       signs[.isAbsent] = false
     } else if cluster.connectivity.wasActiveWhileUnreachable(node, from: one.began, to: one.ended) {
@@ -213,7 +218,7 @@ extension NodeProblemFinder {
     if likeliest == .pause, !one.candidates.isEmpty { one.kind = .silent }
     one.isIntermittent = one.kind == .paused && group.count > Set(group.map(\.pair)).count
     // A member whose logs are missing may be on its side.
-    if one.blocksSync, cluster.unreadMemberCount(at: one.began) > 0 {
+    if one.blocksSync, cluster.coverage.unreadMemberCount(at: one.began) > 0 {
       one.verdict = min(one.verdict, .likely)
     }
     return one
@@ -225,8 +230,8 @@ extension NodeProblemFinder {
     let slack = (problem.ended - problem.began) / 4
     let middle = (problem.began + slack)...(problem.ended - slack)
     let outbound = cluster.servers.filter { $0 != node }.map { Direction(from: node, to: $0) }
-    return outbound.contains { !cluster.syncTimes($0, in: middle).sends.isEmpty }
-      && outbound.allSatisfy { cluster.syncTimes($0.reversed, in: middle).sends.isEmpty }
+    return outbound.contains { !cluster.links.syncTimes($0, in: middle).sends.isEmpty }
+      && outbound.allSatisfy { cluster.links.syncTimes($0.reversed, in: middle).sends.isEmpty }
   }
 
   /// Without its regular lines, a node that gets hardly any CPU looks like one whose network fails.
@@ -240,14 +245,14 @@ extension NodeProblemFinder {
   ) {
     let peers = runningMembers(during: problem).filter { $0 != node }
     let outbound = peers.map {
-      cluster.distroState(Direction(from: node, to: $0), in: problem.period)
+      cluster.links.distroState(Direction(from: node, to: $0), in: problem.period)
     }
     let inbound = peers.map {
-      cluster.distroState(Direction(from: $0, to: node), in: problem.period)
+      cluster.links.distroState(Direction(from: $0, to: node), in: problem.period)
     }
     // Each peer notices a fault on its own schedule.
     guard !peers.isEmpty,
-      problem.ended - problem.began >= cluster.tolerance(at: problem.began).detection
+      problem.ended - problem.began >= cluster.membership.tolerance(at: problem.began).detection
     else { return }
     if zip(outbound, inbound).contains(where: { $0 == .works && $1 == .works }) {
       signs[.isIrregular] = true
@@ -260,7 +265,7 @@ extension NodeProblemFinder {
 
   /// True if the node wrote again, and its logs would show a start.
   private func showsSameProcess(_ node: NodeID, after problem: NodeProblem) -> Bool {
-    cluster.state(of: node).lastSeen ?? .distantPast > problem.began
+    cluster.nodes[node].lastSeen.happened(after: problem.began)
       && cluster.coverage.showsStart(of: node, at: problem.ended)
   }
 
@@ -269,7 +274,7 @@ extension NodeProblemFinder {
     for node in Set(lost.map(\.from)).sorted() {
       var mine = lost.filter { $0.from == node }.sorted { $0.began < $1.began }[...]
       while let first = mine.first {
-        let window = cluster.tolerance(at: first.began).oneFault
+        let window = cluster.membership.tolerance(at: first.began).oneFault
         let together = mine.prefix { $0.began - first.began <= window }
         mine.removeFirst(together.count)
         addUnreachable(node, Array(together))
@@ -300,7 +305,7 @@ extension NodeProblemFinder {
 
   /// What the nodes of a problem show about themselves when it begins.
   func ownSigns(in problem: NodeProblem) -> NodeSigns {
-    let tolerance = cluster.tolerance(at: problem.began)
+    let tolerance = cluster.membership.tolerance(at: problem.began)
     func lacks(_ resource: ErrorDefinition.Resource) -> Bool {
       problem.nodes.flatMap { errors(resource, on: $0) }.contains {
         $0.began <= problem.began + tolerance.firstFailure
@@ -328,22 +333,22 @@ extension NodeProblemFinder {
     guard state.processStart > one.began else { return false }
     return one.isOver
       ? state.started.contains { abs($0.at - one.ended) <= Tolerance.recovery }
-      : state.isStarting(at: now) || state.firstSeen ?? .distantPast > one.began
+      : state.isStarting(at: now) || state.firstSeen.happened(after: one.began)
   }
 
   /// Whether raft failed too while a node was unreachable; nil if its logs cannot show that, or not yet.
   private func lacksLeader(_ node: NodeID, during one: NodeProblem) -> Bool? {
     if hasRaftFailed(node, during: one) { return true }
     // The votes of a node that still waits for its first leader are no finding, and no sign that raft works.
-    let state = cluster.state(of: node)
+    let state = cluster.nodes[node]
     if let start = state.raftStart, start <= one.ended,
-      state.firstLeader ?? .distantFuture > one.ended - Tolerance.elections
+      !state.firstLeader.happened(by: one.ended - Tolerance.elections)
     {
       return nil
     }
     let wouldShow =
       hasDataPort(node) && one.ended - one.began >= Tolerance.elections
-      && !cluster.isDisconnected(node, at: one.began + Tolerance.elections)
+      && !cluster.coverage.isDisconnected(node, at: one.began + Tolerance.elections)
       && cluster.coverage.has(.alipayJraft, on: node)
       && showsEnd(of: one, in: .alipayJraft, on: node, last: Tolerance.elections)
     return wouldShow ? false : nil
@@ -355,7 +360,7 @@ extension NodeProblemFinder {
 
   /// True if a node's log would show the `last` ms of a problem, or all since the start with which its logs begin.
   func showsEnd(of problem: NodeProblem, in log: LogKind, on node: NodeID, last: Int64) -> Bool {
-    let start = cluster.state(of: node).started.first?.at ?? .distantPast
+    let start = cluster.nodes[node].started.first?.at ?? .distantPast
     let from = max(problem.began, problem.ended - last, start)
     return cluster.coverage.shows(log, on: node, from: from, to: problem.ended, proof: .start)
       .isComplete

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // Members that leave, and the orderly stops that are no fault.
@@ -13,8 +14,8 @@ extension NodeProblemFinder {
   /// A node that runs on with its old member list gives its clients old instances, so it gets only the time of a stop.
   mutating func addDepartures(_ findings: [Finding]) {
     for node in cluster.servers {
-      guard let departure = cluster.departure(of: node) else { continue }
-      let (stop, lastSeen) = (cluster.lastStop(of: node), cluster.state(of: node).lastSeen ?? now)
+      guard let departure = cluster.membership.departure(of: node) else { continue }
+      let (stop, lastSeen) = (cluster.nodes[node].lastStop, cluster.nodes[node].lastSeen ?? now)
       let gone = stop?.at ?? (now - lastSeen > Tolerance.deadNode ? lastSeen : nil)
       guard (gone ?? now) - departure <= Self.plannedMs, stop != nil || lastSeen >= departure
       else { continue }
@@ -44,8 +45,8 @@ extension NodeProblemFinder {
   /// Adds a problem for each node that was started after its peers, which have missed it since their own first start.
   mutating func addFirstStarts() {
     for node in cluster.servers {
-      guard cluster.state(of: node).firstStart != nil,
-        let up = cluster.state(of: node).started.first
+      guard cluster.nodes[node].firstStart != nil,
+        let up = cluster.nodes[node].started.first
       else { continue }
       let cluster = cluster
       func isOfStart(_ loss: Finding) -> Bool {
@@ -58,9 +59,10 @@ extension NodeProblemFinder {
       }
       let losses = absences.filter(isOfStart)
       let wasNeverSeen = losses.allSatisfy { loss in
-        let peer = cluster.state(of: loss.from)
+        let peer = cluster.nodes[loss.from]
         return peer.firstStart != nil
-          && loss.began <= peer.started[0].at + cluster.tolerance(at: loss.began).firstFailure
+          && loss.began <= peer.started[0].at
+            + cluster.membership.tolerance(at: loss.began).firstFailure
       }
       guard !losses.isEmpty, wasNeverSeen else { continue }
       absences.removeAll(where: isOfStart)
@@ -73,12 +75,14 @@ extension NodeProblemFinder {
 
   /// Adds a problem, and returns true, if a node missed peers without logs only from its first start until they came.
   mutating func addLaterPeers(of node: NodeID, _ losses: [Finding]) -> Bool {
-    let state = cluster.state(of: node)
+    let state = cluster.nodes[node]
     var one = NodeProblem(of: [node], .likely, over: losses)
     guard state.firstStart != nil, let up = state.started.first, one.isOver,
-      cluster.servers.count == 1 || cluster.unreadMemberCount(at: one.began) > 0,
+      cluster.servers.count == 1 || cluster.coverage.unreadMemberCount(at: one.began) > 0,
       one.ended - one.began <= Self.rolloutPauseMs,
-      losses.allSatisfy({ $0.began <= up.at + cluster.tolerance(at: $0.began).firstFailure })
+      losses.allSatisfy({
+        $0.began <= up.at + cluster.membership.tolerance(at: $0.began).firstFailure
+      })
     else { return false }
     (one.kind, one.cause) = (.unreachable, NodeProblem.Kind.unreachable.usualCause)
     (one.peers, one.isFirstStart) = (Set(losses.map(\.detail)).sorted(), true)
@@ -93,12 +97,13 @@ extension NodeProblemFinder {
     if one.isFirstStart { return true }
     guard one.isOrderly, cluster.nodeCount > 1, let node = one.nodes.first,
       one.ended - one.began <= Self.plannedMs,
-      !cluster.state(of: node).failedStartStops.contains(where: { one.period.contains($0.at) })
+      !cluster.nodes[node].failedStartStops.contains(where: { one.period.contains($0.at) })
     else { return false }
     let away = found.borrowed.filter {
       $0.isUnresponsive && !$0.hasLeft && $0.began < one.ended && one.began < $0.ended
     }
-    return one.hasLeft || !cluster.leavesNoMajority(Set(away.flatMap(\.nodes)).count, at: one.began)
+    return one.hasLeft
+      || !cluster.membership.leavesNoMajority(Set(away.flatMap(\.nodes)).count, at: one.began)
   }
 }
 

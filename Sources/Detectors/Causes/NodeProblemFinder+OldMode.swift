@@ -1,11 +1,12 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 extension NodeProblemFinder {
   /// Adds a problem for each node that stayed in 1.x mode beside a peer that had left it.
   mutating func addOldModes() {
     for period in cluster.oldStores.periods {
-      let (node, state) = (period.node, cluster.state(of: period.node))
+      let (node, state) = (period.node, cluster.nodes[period.node])
       let up = state.started.first {
         (0...Tolerance.longestStart).contains($0.at - period.first.at)
       }
@@ -28,7 +29,7 @@ extension NodeProblemFinder {
 
   /// The time from which a peer worked in 2.x mode; nil if its logs do not show that during the period.
   private func exit(of peer: NodeID, during period: OldStores.Period) -> Instant? {
-    let state = cluster.state(of: peer)
+    let state = cluster.nodes[peer]
     let own = cluster.oldStores.periods.last { $0.node == peer && $0.first.at <= period.last.at }
     let since = max(period.first.at, own.map { $0.end ?? .distantFuture } ?? .distantPast)
     guard since < period.last.at, state.hasV2Core, !state.isV1(at: since),

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 // Joins what Kubernetes says about a pod with what the logs show of the same outage.
@@ -31,7 +32,7 @@ extension NodeProblemFinder {
 
   /// Adds the replacement of a pod at the beginning of a rollout, whose witnesses have since lost their own logs.
   private mutating func addUnloggedReplacement(_ creation: PodOutage, of node: NodeID) {
-    let (began, state) = (Instant(creation.began), cluster.state(of: node))
+    let (began, state) = (Instant(creation.began), cluster.nodes[node])
     guard let start = state.started.first, start.at >= began, !state.restarts.contains(start),
       let end = state.servingTime(afterStartAt: start.at, asOf: now), end - began <= Self.plannedMs,
       !found.contains(where: { $0.kind == .down && $0.nodes == [node] && $0.began <= end }),
@@ -80,8 +81,8 @@ extension NodeProblemFinder {
     }
     // In a new cluster, the first nodes miss the others from their own start on.
     let hasRunBefore = cluster.servers.contains { node in
-      let state = cluster.state(of: node)
-      return state.firstSeen ?? .distantFuture < one.began
+      let state = cluster.nodes[node]
+      return state.firstSeen.happened(before: one.began)
         && !state.started.contains { abs($0.at - one.began) <= one.tolerance.detection }
     }
     return hasRunBefore && !one.isOrderly && one.began <= began + one.tolerance.firstFailure

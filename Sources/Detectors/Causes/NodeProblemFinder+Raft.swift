@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The causes of raft problems between nodes that reach each other.
@@ -41,7 +42,7 @@ extension NodeProblemFinder {
     let end = cluster.closing
     let nodes = cluster.servers.filter { cluster.history(of: $0).isRunning(at: end) }
     let wasNeverLed = nodes.allSatisfy { node in
-      cluster.state(of: node).isLoggedSinceStart(at: end) && hasDataPort(node)
+      cluster.nodes[node].isLoggedSinceStart(at: end) && hasDataPort(node)
         && cluster.history(of: node).leader(of: group) == nil
         && (cluster.coverage.showsLastStart(in: .protocolRaft, of: node)
           || symptoms.contains { $0.affected == [node] })
@@ -51,7 +52,7 @@ extension NodeProblemFinder {
     }
     var one = NodeProblem(of: nodes, .proved, over: symptoms)
     guard wasNeverLed, !isExplained, nodes.count > 1,
-      2 * nodes.count > cluster.memberCount(at: end),
+      2 * nodes.count > cluster.membership.memberCount(at: end),
       end - one.began >= Tolerance.elections
     else { return }
     (one.kind, one.cause, one.signs) = (
@@ -71,7 +72,7 @@ extension NodeProblemFinder {
     let runs = nodes.flatMap { node in
       Self.runs(
         of: stuck.filter { $0.affected == [node] && !follows($0, on: node) },
-        maxGapMs: cluster.tolerance(at: now).oneFault)
+        maxGapMs: cluster.membership.tolerance(at: now).oneFault)
     }
     let relevant = findings.borrowed.filter {
       [.memberFlapping, .syncFailed, .raftMemberMissing].contains($0.rule)
@@ -113,12 +114,13 @@ extension NodeProblemFinder {
   private func isAheadOfUpgrade(_ node: NodeID, at moment: Instant) -> Bool {
     // Only the last version of a node is known, and an upgrade needs a restart.
     let old = cluster.servers.filter { peer in
-      peer != node && (cluster.state(of: peer).isV1(at: moment) || isUpgraded(peer, after: moment))
-        && (!hasDataPort(peer) || cluster.restarts(of: peer).contains { $0.at > moment })
+      peer != node && (cluster.nodes[peer].isV1(at: moment) || isUpgraded(peer, after: moment))
+        && (!hasDataPort(peer) || cluster.nodes[peer].restarts.contains { $0.at > moment })
     }
     // Without nacos.log, the version may be that of an earlier start.
     return (hasDataPort(node) || cluster.coverage.has(.remote, on: node)) && !old.isEmpty
-      && 2 * (old.count + cluster.unreadMemberCount(at: moment)) >= cluster.memberCount(at: moment)
+      && 2 * (old.count + cluster.coverage.unreadMemberCount(at: moment))
+        >= cluster.membership.memberCount(at: moment)
   }
 
   /// True if the node was started before `moment`, but its logs of gRPC, which 1.x lacks, begin only later.
@@ -128,7 +130,7 @@ extension NodeProblemFinder {
     }
     return answers.contains(.beginsLater)
       && answers.allSatisfy { $0 == .beginsLater || $0 == .missing }
-      && cluster.state(of: node).started.contains { $0.at < moment }
+      && cluster.nodes[node].started.contains { $0.at < moment }
   }
 
   private static func durationMs(_ findings: [Finding]) -> Int64 {
@@ -150,7 +152,7 @@ extension NodeProblemFinder {
       $0.rule == .raftMemberMissing && $0.variant != .unseen || $0.logged?.event == .raftExcluded
     }
     // In a cut every report fails, so a log that covers the last of them is enough.
-    let lastReportsMs = cluster.tolerance(at: problem.began).firstFailure
+    let lastReportsMs = cluster.membership.tolerance(at: problem.began).firstFailure
     if own.contains(where: { $0.rule == .memberFlapping }) {
       signs[.isMissed] = true
     } else if showsEnd(of: problem, in: .nacosCluster, on: node, last: lastReportsMs)
@@ -179,7 +181,7 @@ extension NodeProblemFinder {
     -> Bool
   {
     let margin = Tolerance.elections
-    return cluster.state(of: node).processStart == .distantPast
+    return cluster.nodes[node].processStart == .distantPast
       && cluster.coverage.shows(
         .protocolDistro, on: node, from: problem.began + margin, to: problem.ended - margin
       ).isComplete
@@ -206,8 +208,8 @@ extension NodeProblemFinder {
     findings.flatMap(\.evidence).contains { refusal in
       guard refusal.node != node, problem.period.contains(refusal.at) else { return false }
       let direction = Direction(from: node, to: refusal.node)
-      return cluster.raftFails(direction, in: problem.began...refusal.at)
-        && !cluster.raftFails(direction, in: refusal.at...problem.period.upperBound)
+      return cluster.links.raftFails(direction, in: problem.began...refusal.at)
+        && !cluster.links.raftFails(direction, in: refusal.at...problem.period.upperBound)
     }
   }
 

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The times in which a running node lacked something: files, names, its database, its clients or its logs.
@@ -66,8 +67,8 @@ extension NodeProblemFinder {
           $0.isUnresponsive && $0.nodes == [peer] && $0.blockage.explains([.names], at: error.ended)
         }
     }
-    let from = error.ended - cluster.tolerance(at: error.ended).firstFailure
-    let failing = cluster.failingDirections(in: from...error.ended)
+    let from = error.ended - cluster.membership.tolerance(at: error.ended).firstFailure
+    let failing = cluster.links.failingDirections(in: from...error.ended)
     return failing.contains { $0.from == node && isRunning($0.to) }
       && !failing.contains {
         $0.to == node && isRunning($0.from) && errors(.lookup, on: $0.from).isEmpty
@@ -78,11 +79,11 @@ extension NodeProblemFinder {
     var one = NodeProblem(of: Array(Set(errors.flatMap(\.affected))), .proved, over: errors)
     guard one.ended - one.began >= Self.lastingMs else { return }
     one.isOver = errors.allSatisfy { error in
-      let state = cluster.state(of: error.affected[0])
+      let state = cluster.nodes[error.affected[0]]
       // Every node checks its database every 10 s (`ExternalDataSourceServiceImpl`), and logs each failure.
       let quietMs = sign == .lacksDatabase ? Tolerance.retryGap : error.logged?.quietMs ?? 0
       // The end of a process frees its files. Anything else is still lacking, unless some node has worked without the error.
-      let witnesses = sign == .lacksDatabase ? one.nodes.map(cluster.state(of:)) : [state]
+      let witnesses = sign == .lacksDatabase ? one.nodes.map { cluster.nodes[$0] } : [state]
       return error.healed == true
         || sign == .lacksFiles && (state.lastStop != nil || state.processStart > error.ended)
         || witnesses.contains {
@@ -151,9 +152,9 @@ extension NodeProblemFinder {
     guard !cluster.servers.contains(where: cluster.coverage.hasConnectionChecks) else { return }
     let failedPushes = findings.borrowed.filter { $0.rule == .pushFailed }
     guard !failedPushes.isEmpty else { return }
-    for loss in cluster.massReconnects(minHostCount: Self.minLostClientCount) {
+    for loss in cluster.clients.massReconnects(minHostCount: Self.minLostClientCount) {
       let silence = (loss.firstDrop.at - NacosTiming.idleConnection)...loss.lastDrop.at
-      let nodes = cluster.servers.filter { cluster.wasMember($0, at: loss.firstDrop.at) }
+      let nodes = cluster.servers.filter { cluster.membership.wasMember($0, at: loss.firstDrop.at) }
       guard
         failedPushes.contains(where: {
           $0.began <= silence.upperBound && silence.lowerBound <= $0.ended

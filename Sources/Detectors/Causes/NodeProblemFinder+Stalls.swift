@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The times in which a node ran, but not on time.
@@ -59,7 +60,7 @@ extension NodeProblemFinder {
       parts += collections[node, default: []].filter {
         $0.pause.durationMs >= Tolerance.sameMoment && !$0.leavesHeapFull
           && cluster.history(of: node).isSettled(at: $0.from)
-          && $0.from >= cluster.state(of: node).firstSeen ?? .distantFuture
+          && cluster.nodes[node].firstSeen.happened(by: $0.from)
       }.map {
         Spell(
           period: $0.from...$0.until, longest: $0.from...$0.until, evidence: [$0.line],
@@ -96,16 +97,17 @@ extension NodeProblemFinder {
     if collectsLong { signs[.runsLate] = true }
     if spell.fullCollectionCount > 1 || !errors.isEmpty {
       signs[.hasFullHeap] = true
-    } else if cluster.showsCollections(on: node, from: from) {
+    } else if cluster.garbageCollections.showsCollections(on: node, from: from) {
       signs[.hasFullHeap] = false
     }
     // A single server is often on a desktop that sleeps or is busy, and its errors say enough.
-    let isAlone = cluster.standalone(node) != nil && spell.fullCollectionCount < 2 && !collectsLong
+    let isAlone =
+      cluster.nodes[node].standalone != nil && spell.fullCollectionCount < 2 && !collectsLong
     guard signs[.hasFullHeap] == true || signs[.runsLate] == true, !isAlone else { return }
-    let state = cluster.state(of: node)
+    let state = cluster.nodes[node]
     let isOver =
       now - until > TimerHistory.maxGapMs || state.processStart > until
-      || state.stopping.last?.at ?? .distantPast >= until
+      || state.stopping.last.happened(since: until)
     var one = NodeProblem(
       kind: .unidentified, nodes: [node], began: from, ended: isOver ? until : max(now, until),
       isOver: isOver, verdict: .proved,
@@ -117,7 +119,8 @@ extension NodeProblemFinder {
       signs[.waitsForCPU] = true
       if !one.evidence.contains(starved.line) { one.evidence.append(starved.line) }
     }
-    one.lacksEarlierCollections = cluster.hasOnlyLaterCollections(on: node, than: from)
+    one.lacksEarlierCollections = cluster.garbageCollections.hasOnlyLaterCollections(
+      on: node, than: from)
     (one.longestStallMs, one.count) = (spell.longest.lengthMs, spell.fullCollectionCount)
     one.longest =
       slow.filter { $0.affected == [node] && one.overlaps($0) }
@@ -138,8 +141,7 @@ extension NodeProblemFinder {
         })
       else { continue }
       let (from, node) = (found[heap].began, sequel.nodes[0])
-      guard
-        !cluster.state(of: node).started.contains(where: { from < $0.at && $0.at < sequel.ended })
+      guard !cluster.nodes[node].started.contains(where: { from < $0.at && $0.at < sequel.ended })
       else { continue }
       found[heap].ended = max(found[heap].ended, sequel.ended)
       found[heap].isOver = found[heap].isOver && sequel.isOver
@@ -185,7 +187,7 @@ extension NodeProblemFinder {
   mutating func addStallsBeforeLosses(_ findings: [Finding]) {
     let slow = findings.borrowed.filter { $0.rule == .nodeSlow }
     for finding in absences where finding.rule == .memberFlapping {
-      let tolerance = cluster.tolerance(at: finding.began)
+      let tolerance = cluster.membership.tolerance(at: finding.began)
       for node in [finding.to, finding.from] where !node.isNone {
         guard let loss = unexplained(finding, needing: .distro) else { break }
         func isCause(from: Instant, until: Instant) -> Bool {
@@ -236,7 +238,7 @@ extension NodeProblemFinder {
     var (one, signs) = (NodeProblem(slow), signs)
     one.longest = slow.measured[.longestMs] ?? 0
     signs[.runsLate] = true
-    if cluster.showsCollections(on: slow.affected[0], from: slow.began) {
+    if cluster.garbageCollections.showsCollections(on: slow.affected[0], from: slow.began) {
       signs[.hasFullHeap] = false
     }
     return concluded(one, from: signs, likeliest: .cpu)

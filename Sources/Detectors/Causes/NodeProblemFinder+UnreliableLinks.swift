@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The times in which some requests between nodes failed, and others succeeded.
@@ -10,8 +11,9 @@ extension NodeProblemFinder {
     let directions = Set(
       losses.flatMap { [Direction(from: $0.from, to: $0.to), Direction(from: $0.to, to: $0.from)] })
     let period = (one.began - Tolerance.retryGap)...one.period.upperBound
-    let times = LinkTimes(directions.map { cluster.syncTimes($0, in: period) }, during: one.period)
-    let isUnsteady = directions.contains { cluster.worksSometimes($0, in: one.period) }
+    let times = LinkTimes(
+      directions.map { cluster.links.syncTimes($0, in: period) }, during: one.period)
+    let isUnsteady = directions.contains { cluster.links.worksSometimes($0, in: one.period) }
     guard isUnsteady || times.sign == .isAlwaysDelayed else { return false }
     // The next failure may be some time in coming.
     if isUnsteady, now - one.ended <= Tolerance.recovery { (one.isOver, one.ended) = (false, now) }

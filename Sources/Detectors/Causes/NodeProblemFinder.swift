@@ -1,7 +1,19 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
-/// Finds the periods in which nodes had trouble, and gathers the signs of each; `NodeCause` decides what they mean.
+/// Finds the periods in which nodes had trouble, and gathers the signs of each.
+///
+/// In `fixtures/clicked-node-behind`, Raft fails for node3 (10.77.0.3) while Distro works:
+///
+///     node3 05:04:08,272  Node <naming_instance_metadata/10.77.0.3:7848> term 1 start preVote.
+///     node3 05:04:21,010  … PreVote to 10.77.0.1:7848 error: … DEADLINE_EXCEEDED: …
+///     node2 05:05:11,304  [DISTRO-END] … targetServer='10.77.0.3:8848'} result: true
+///
+/// The steps that look for a restart, a pause or a lost member run first, since each of those would
+/// explain the pre-votes, and they find nothing. That leaves a node that runs and reaches its
+/// peers, but has no leader. The only row of `NodeCause` that fits these signs is `raftPort`, so
+/// the problem is a closed port 7848. It is `likely`, the most that this row allows.
 ///
 /// This is a pure function of the findings and the cluster state, so live and batch runs agree.
 package struct NodeProblemFinder {
@@ -42,8 +54,7 @@ package struct NodeProblemFinder {
       raft: findings.borrowed.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader },
       shortages: findings.borrowed.filter {
         $0.logged.map { $0.resource != nil && !$0.isFromApplication && !$0.isPasted } == true
-      },
-      collections: collections ?? cluster.collections)
+      }, collections: collections ?? cluster.garbageCollections.byNode)
     // Each step sees only what the earlier ones leave unexplained, so a node's own evidence comes before the network.
     all.addMisconfigured(findings)
     all.addExclusions(findings)
@@ -88,7 +99,7 @@ package struct NodeProblemFinder {
       all[index].isRestartOfSingleServer = one.isOrderly && one.isOver && cluster.isStandalone
       all[index].isShared = isShared(one)
       if one.nodes.count == 1, !one.hasLeft, one.definition.place != .configuration {
-        all[index].removedAt = cluster.removal(of: one.nodes[0], in: one.period)
+        all[index].removedAt = cluster.membership.removal(of: one.nodes[0], in: one.period)
       }
       if one.kind == .down, !one.isOrderly, !one.nodes.allSatisfy(cluster.coverage.showsStop) {
         all[index].decidingLog = LogKind.nacos.name + ".log"
@@ -102,9 +113,9 @@ package struct NodeProblemFinder {
       if one.blocksSync, !cluster.servers.contains(where: cluster.coverage.showsWhyPeersFail) {
         all[index].verdict = .possible
       }
-      let members = cluster.servers.filter { cluster.wasMember($0, at: one.began) }
+      let members = cluster.servers.filter { cluster.membership.wasMember($0, at: one.began) }
       if one.definition.place == .network, (3...Self.maxReachCount).contains(members.count) {
-        all[index].reach = cluster.reach(among: members, in: one.period)
+        all[index].reach = cluster.links.reach(among: members, in: one.period)
       }
     }
     return all.sorted {
@@ -168,7 +179,7 @@ package struct NodeProblemFinder {
 
   mutating func insert(_ problem: NodeProblem, at index: Int) {
     found.insert(problem, at: index)
-    found[index].memberCount = cluster.memberCount(at: problem.began)
+    found[index].memberCount = cluster.membership.memberCount(at: problem.began)
   }
 
   /// Adds a problem, merging it with one of the same kind that ended seconds earlier.

@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 import Primitives
 
 /// Node problems, indexed by the time in which they can have effects.

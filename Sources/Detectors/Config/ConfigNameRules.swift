@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `config-name-differs`: a published configuration is never fetched, while a client requests a similar name
@@ -21,10 +22,10 @@ struct ConfigNameRules: UntimedDetector {
   /// The latest one wins.
   private var unfetched = BoundedTable<String, UnfetchedConfig>("unfetched-configs")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     let isChange = event.kind == .configChanged
     guard isChange || event.kind == .configFetched && !unfetched.isEmpty else { return }
-    let config = FetchedConfig(clusterState.names.text(event.name))
+    let config = FetchedConfig(cluster.names.text(event.name))
     let stem = config.stem
     if isChange {
       let earlier = unfetched.removeValue(forKey: stem)

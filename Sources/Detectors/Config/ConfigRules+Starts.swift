@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 extension ConfigRules {
@@ -27,7 +28,7 @@ extension ConfigRules {
     /// Minimum number of evenly spaced starts, high enough to rule out manual restarts.
     private static let minCount: Int64 = 10
 
-    mutating func observe(_ event: Event, _ config: FetchedConfig, _ clusterState: ClusterState) {
+    mutating func observe(_ event: Event, _ config: FetchedConfig, _ cluster: ClusterState) {
       let application = Application(node: event.node, client: event.peer, name: config.stem)
       guard config.name.count > application.name.count else {
         asked[application] = event.at
@@ -47,7 +48,7 @@ extension ConfigRules {
         series.close(application, minCount: Self.minCount)
       }
       series.begin(
-        application, Citation(event), StartSeries(client: clusterState.names.text(event.peer)))
+        application, Citation(event), StartSeries(client: cluster.names.text(event.peer)))
     }
 
     var isIdle: Bool { asked.isEmpty && series.open.isEmpty }

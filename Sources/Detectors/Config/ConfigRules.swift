@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `config-fetched-repeatedly`: a client fetches one configuration in an endless loop (docs/contributing/nacos.md, Clients).
@@ -30,22 +31,22 @@ struct ConfigRules: Detector {
   private var starts = CrashLoopTracker()
   private var minCount: Int64 { min(loop, missing) }
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     guard event.kind == .configFetched else { return }
     let key = FetchKey(node: event.node, client: event.peer, config: event.name)
     if fetches.append(Citation(event), to: key, maxGapMs: Self.maxGapMs, minCount: minCount) {
       return
     }
-    let config = FetchedConfig(clusterState.names.text(event.name))
-    starts.observe(event, config, clusterState)
+    let config = FetchedConfig(cluster.names.text(event.name))
+    starts.observe(event, config, cluster)
     fetches.begin(
       key, Citation(event),
-      ConfigFetch(client: clusterState.names.text(event.peer), config: config, status: event.a))
+      ConfigFetch(client: cluster.names.text(event.peer), config: config, status: event.a))
   }
 
   var isIdle: Bool { fetches.open.isEmpty && starts.isIdle }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     guard second.milliseconds % Self.maxGapMs == 0 else { return }
     fetches.closeSilent(at: second, maxGapMs: Self.maxGapMs, minCount: minCount)
     starts.advance(to: second)

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// The failed calls of one consumer that have a common origin.
@@ -25,6 +25,7 @@ struct CallAttribution {
 
   private struct Origin: Hashable {
     var listings: [Int]
+    /// Keeps the calls that found no instance apart from those that went to the last one.
     var isEmptyList = false
   }
 
@@ -151,7 +152,7 @@ struct CallAttribution {
     let all = listings.indices.filter { index in
       let listing = listings[index]
       return listing.from <= ended && began < listing.supersededAt
-        && began - Listing.cacheMs <= listing.dropped?.at ?? .distantFuture
+        && !listing.dropped.happened(before: began - Listing.cacheMs)
         && (isNamed(listing) || hasLists && hasGone(listing))
     }
     guard all.count > 1 else { return all }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The recent failed calls of one consumer that name the same target and failed in the same way.

@@ -1,15 +1,16 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Finds the Nacos service that a failed call was meant for.
 struct CalledServiceFinder {
-  let clusterState: ClusterState
+  let cluster: ClusterState
 
   /// The service in the consumer's lists or, if it logs none, on the nodes; none if the target is no known service.
   func service(of key: CallSeries.Key, client: CallClient) -> ServiceID {
-    let (names, lists) = (clusterState.names, clusterState.consumers)
+    let (names, lists) = (cluster.names, cluster.consumers)
     let subscribed = lists.services(of: key.consumer)
-    let services = subscribed.isEmpty ? Array(clusterState.viewsOfService.keys) : subscribed
+    let services = subscribed.isEmpty ? Array(cluster.viewsOfService.keys) : subscribed
     let name = key.name.isNone ? "" : names.text(key.name).lowercased()
     let byName = name.isEmpty ? [] : services.filter { isCalled($0, name) }
     if byName.count == 1 { return byName[0] }
@@ -22,7 +23,8 @@ struct CalledServiceFinder {
       let consumers = subscribed.isEmpty ? lists.consumers(of: service) : [key.consumer]
       let period = consumers.lazy.flatMap { lists.periods(of: $0, service).reversed() }
         .first { $0.instance == instance }
-      let isOnNodes = subscribed.isEmpty && clusterState.named[service]?.contains(instance) == true
+      let isOnNodes =
+        subscribed.isEmpty && cluster.named.byService[service]?.contains(instance) == true
       return period != nil || isOnNodes ? (service, period?.until?.at ?? .distantFuture) : nil
     }
     // Other libraries also call programs on the same host that are not registered.
@@ -37,15 +39,14 @@ struct CalledServiceFinder {
   /// The one service with a provider at a host whose port the nodes did not log, as for a gRPC client.
   private func onlyService(among services: [ServiceID], at host: NameID) -> ServiceID {
     let served = services.filter {
-      clusterState.consumerNamespaces.wasServed($0, at: host)
-        && clusterState.named($0, at: host).isEmpty
+      cluster.consumerNamespaces.wasServed($0, at: host) && cluster.named.of($0, at: host).isEmpty
     }
     return served.count == 1 ? served[0] : .none
   }
 
   /// Whether callers know a service by this name; Dubbo registers an interface as `providers:NAME:VERSION:GROUP`.
   private func isCalled(_ service: ServiceID, _ name: String) -> Bool {
-    let own = clusterState.names.serviceName(service).lowercased()
+    let own = cluster.names.serviceName(service).lowercased()
     return own == name || own.hasPrefix("providers:\(name):")
   }
 }

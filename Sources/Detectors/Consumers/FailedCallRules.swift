@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// Detects `failed-calls`: one finding for each consumer, instance and outage.
@@ -25,17 +26,17 @@ package struct FailedCallRules: Detector {
   private var healed: [Finding] = []
   private var nextReview = Instant.distantFuture
 
-  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  package mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
     case .callFailed: recordCall(event)
     case .unhealthy, .healthy:
-      guard !event.instance.isNone, !clusterState.consumers.consumers(of: event.service).isEmpty
+      guard !event.instance.isNone, !cluster.consumers.consumers(of: event.service).isEmpty
       else { return }
       let change = OfferChanges.Change(
         kind: event.kind == .healthy ? .offered : .lost, node: event.node, instance: event.instance,
         line: Citation(event))
       histories[event.service, default: OfferChanges()]
-        .record(change, host: clusterState.names.ip(event.instance))
+        .record(change, host: cluster.names.ip(event.instance))
     default: break
     }
   }
@@ -58,14 +59,14 @@ package struct FailedCallRules: Detector {
 
   var isIdle: Bool { nextReview == .distantFuture }
 
-  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  package mutating func advance(to second: Instant, _ cluster: ClusterState) {
     guard second >= nextReview else { return }
-    review(clusterState)
+    review(cluster)
     let isDone = series.isEmpty && closed.isEmpty
     nextReview = isDone ? .distantFuture : second + Self.longIntervalMs
   }
 
-  package mutating func finish(_ clusterState: ClusterState) { review(clusterState) }
+  package mutating func finish(_ cluster: ClusterState) { review(cluster) }
 
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
     body(&series.capacity)
@@ -80,8 +81,8 @@ package struct FailedCallRules: Detector {
 
   package func findings(at now: Instant) -> [Finding] { (healed + closed + open).inOrder() }
 
-  private mutating func review(_ clusterState: ClusterState) {
-    let finder = CalledServiceFinder(clusterState: clusterState)
+  private mutating func review(_ cluster: ClusterState) {
+    let finder = CalledServiceFinder(cluster: cluster)
     var byService: [ServiceID: [CallSeries.Bucket]] = [:]
     for (key, one) in series {
       let service =
@@ -92,42 +93,42 @@ package struct FailedCallRules: Detector {
       byService[service, default: []] += one.buckets
     }
     open = []
-    let byHost = Dictionary(grouping: clusterState.applications, by: clusterState.consumers.host)
+    let byHost = Dictionary(grouping: cluster.applications, by: cluster.consumers.host)
     // Whether the outage of each attributed bucket has ended, by the bucket's first record.
     var hasEnded: [RecordRef: Bool] = [:]
     for (service, buckets) in byService.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
-      histories[service, default: OfferChanges()].update(service, clusterState)
-      let all = outages(of: service, buckets.inOrder(), clusterState)
+      histories[service, default: OfferChanges()].update(service, cluster)
+      let all = outages(of: service, buckets.inOrder(), cluster)
       let witnesses = FailedCalls.Witnesses(
         nodes: histories[service]?.nodes ?? [], applicationsByHost: byHost)
       for outage in all {
         // Outages at the same time are evidence for each other, so they end together.
         let related = all.lazy.filter { $0.overlaps(outage) }
         let isEnded =
-          clusterState.latest - outage.calls.last.at > CallRun.longestPauseMs
-          || related.allSatisfy { clusterState.latest - $0.calls.last.at > $0.calls.maxPauseMs }
-        let finding = finding(outage, of: service, among: all, witnesses, clusterState)
+          cluster.latest - outage.calls.last.at > CallRun.longestPauseMs
+          || related.allSatisfy { cluster.latest - $0.calls.last.at > $0.calls.maxPauseMs }
+        let finding = finding(outage, of: service, among: all, witnesses, cluster)
         if isEnded { closed.append(finding) } else { open.append(finding) }
         for bucket in outage.calls.buckets { hasEnded[bucket.first.ref] = isEnded }
       }
     }
-    let oldest = clusterState.latest - CallRun.longestPauseMs
+    let oldest = cluster.latest - CallRun.longestPauseMs
     for key in Array(series.keys) {
       series[key]?.buckets.removeAll { hasEnded[$0.first.ref] ?? ($0.last.at < oldest) }
       if series[key]?.buckets.isEmpty == true { series[key] = nil }
     }
     counters = counters.filter { $0.value.last >= oldest }
     for index in closed.indices where closed[index].healed != true {
-      closed[index].updateCallStatus(clusterState)
+      closed[index].updateCallStatus(cluster)
     }
     healed += closed.filter { $0.healed == true }
     closed.removeAll { $0.healed == true }
   }
 
   private func outages(
-    of service: ServiceID, _ buckets: [CallSeries.Bucket], _ clusterState: ClusterState
+    of service: ServiceID, _ buckets: [CallSeries.Bucket], _ cluster: ClusterState
   ) -> [Outage] {
-    let names = clusterState.names
+    let names = cluster.names
     var instances: [NameID: InstanceID] = [:]
     var named: [InstanceID: [CallAttribution.NamedFailure]] = [:]
     for (address, all) in Dictionary(grouping: buckets, by: \.key.address) where !address.isNone {
@@ -140,7 +141,7 @@ package struct FailedCallRules: Detector {
     }
     return Dictionary(grouping: buckets, by: \.key.consumer).flatMap { consumer, own in
       var listings = Listing.all(
-        in: clusterState.consumers.list(of: consumer, service), forCallsFrom: own[0].first.at,
+        in: cluster.consumers.list(of: consumer, service), forCallsFrom: own[0].first.at,
         named: Array(instances.values))
       let unlisted = Set(own.compactMap { instances[$0.key.address] })
         .subtracting(listings.map(\.instance))
@@ -152,7 +153,7 @@ package struct FailedCallRules: Detector {
           histories[service]?.removals(
             of: listings[index], host: host, sharesHost: byHost[host]?.count != 1) ?? []
       }
-      let hasLists = clusterState.consumers.firstList(of: consumer, service) != nil
+      let hasLists = cluster.consumers.firstList(of: consumer, service) != nil
       return CallAttribution(
         listings: listings, instances: instances, named: named, hasLists: hasLists
       )
@@ -162,15 +163,14 @@ package struct FailedCallRules: Detector {
 
   private func finding(
     _ outage: Outage, of service: ServiceID, among all: [Outage],
-    _ witnesses: FailedCalls.Witnesses, _ clusterState: ClusterState
+    _ witnesses: FailedCalls.Witnesses, _ cluster: ClusterState
   ) -> Finding {
-    var calls = FailedCalls(outage, service: service, witnesses, clusterState)
+    var calls = FailedCalls(outage, service: service, witnesses, cluster)
     if all.contains(where: {
       $0.calls.first.node != calls.consumer && $0.mayShareOrigin(with: outage)
     }) {
       calls.othersFailed = true
-    } else if clusterState.consumers.consumers(of: service).contains(where: { $0 != calls.consumer }
-    ) {
+    } else if cluster.consumers.consumers(of: service).contains(where: { $0 != calls.consumer }) {
       calls.othersFailed = false
     }
     let listing = outage.listings.count == 1 ? outage.listings.first : nil
@@ -182,18 +182,18 @@ package struct FailedCallRules: Detector {
       began: calls.first, ended: calls.last,
       subject: Finding.Subject(service: service, instance: calls.instance),
       affected: [calls.consumer], measured: [.count: Int64(calls.count)], evidence: evidence,
-      opener: outage.calls.first, key: clusterState.names.serviceName(service), calls: calls)
-    finding.updateCallStatus(clusterState)
+      opener: outage.calls.first, key: cluster.names.serviceName(service), calls: calls)
+    finding.updateCallStatus(cluster)
     return finding
   }
 }
 
 extension Finding {
   /// Sets whether the calls still fail; an outage that may be over is only `likely`, which makes it a task to check.
-  fileprivate mutating func updateCallStatus(_ clusterState: ClusterState) {
+  fileprivate mutating func updateCallStatus(_ cluster: ClusterState) {
     guard let calls else { return }
-    let isOver = calls.isOver(clusterState)
-    let isRecent = clusterState.latest - calls.last < LoggedErrorRules.quietAfterSingleMs
+    let isOver = calls.isOver(cluster)
+    let isRecent = cluster.latest - calls.last < LoggedErrorRules.quietAfterSingleMs
     healed = isOver ?? (isRecent ? false : nil)
     let endsWithCache =
       calls.failure != .noInstance

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // Divides the time of an outage into its stages.
@@ -20,7 +21,7 @@ extension FailedCalls {
     var applicationsByHost: [NameID: [NodeID]]
   }
 
-  init(_ outage: Outage, service: ServiceID, _ witnesses: Witnesses, _ clusterState: ClusterState) {
+  init(_ outage: Outage, service: ServiceID, _ witnesses: Witnesses, _ cluster: ClusterState) {
     let (run, buckets) = (outage.calls, outage.calls.buckets)
     self.init(consumer: run.first.node, count: run.count, first: run.first.at, last: run.last.at)
     self.service = service
@@ -32,29 +33,29 @@ extension FailedCalls {
     usesRibbon = buckets.contains(where: \.usesRibbon)
     let counts = Dictionary(buckets.map { ($0.key.failure, $0.count) }, uniquingKeysWith: +)
     failure = CallFailure.allCases.max { counts[$0] ?? 0 < counts[$1] ?? 0 } ?? failure
-    node = clusterState.consumers.node(usedBy: consumer, at: first) ?? .none
-    if clusterState.servers.isEmpty || clusterState.now < first { missingLogs.append(.servers) }
-    if clusterState.consumers.firstList(of: consumer, service) == nil {
+    node = cluster.consumers.node(usedBy: consumer, at: first) ?? .none
+    if cluster.servers.isEmpty || cluster.now < first { missingLogs.append(.servers) }
+    if cluster.consumers.firstList(of: consumer, service) == nil {
       missingLogs.append(.consumerLists)
     }
-    serversDoNotProbe = clusterState.servers.contains {
-      NacosBug.causes(.deadConnection, on: clusterState.version(of: $0))
+    serversDoNotProbe = cluster.servers.contains {
+      NacosBug.causes(.deadConnection, on: cluster.version(of: $0))
     }
     if outage.isOfEmptyList {
       droppedAt = outage.listings.first?.dropped?.at
       stages = [(.noInstance, last - min(first, droppedAt ?? first))]
     } else if outage.listings.count == 1 {
       instance = outage.listings[0].instance
-      address = clusterState.names.text(clusterState.names.address(instance))
+      address = cluster.names.text(cluster.names.address(instance))
       isInferred = buckets.allSatisfy(\.key.address.isNone)
-      addStages(of: outage.listings[0], run, witnesses, clusterState)
+      addStages(of: outage.listings[0], run, witnesses, cluster)
     } else if outage.listings.isEmpty {
-      if !missingLogs.contains(.consumerLists) { addUndroppedStage(clusterState) }
+      if !missingLogs.contains(.consumerLists) { addUndroppedStage(cluster) }
     } else {
       // Only the stages that hold for every instance that fits.
       let alternatives = outage.listings.map { listing in
         var one = self
-        one.addStages(of: listing, run, witnesses, clusterState)
+        one.addStages(of: listing, run, witnesses, cluster)
         return one.stages
       }
       stages = Cause.allCases.compactMap { cause in
@@ -65,10 +66,10 @@ extension FailedCalls {
   }
 
   private mutating func addStages(
-    of listing: Listing, _ run: CallRun, _ witnesses: Witnesses, _ clusterState: ClusterState
+    of listing: Listing, _ run: CallRun, _ witnesses: Witnesses, _ cluster: ClusterState
   ) {
-    let stop = setStop(of: listing, run, witnesses, clusterState)
-    guard listing.firstDrop != nil else { return addUndroppedStage(clusterState) }
+    let stop = setStop(of: listing, run, witnesses, cluster)
+    guard listing.firstDrop != nil else { return addUndroppedStage(cluster) }
     droppedAt = listing.dropped?.at
     let end = droppedAt ?? last
     // The consumer's own list does not show when the nodes knew.
@@ -77,14 +78,14 @@ extension FailedCalls {
     }
     if let known = removals.first.map({ min($0.at, droppedAt ?? $0.at) }) {
       nodesDroppedAt = known
-      node = clusterState.consumers.node(usedBy: consumer, at: known) ?? node
+      node = cluster.consumers.node(usedBy: consumer, at: known) ?? node
       nodeDroppedAt = node.isNone ? nil : removals.first { $0.node == node }?.at
       add(.notNoticed, known - stop)
       if !missingLogs.contains(.consumerLists) {
-        addDelivery(from: known, to: end, removals, nodes: witnesses.nodes, clusterState)
+        addDelivery(from: known, to: end, removals, nodes: witnesses.nodes, cluster)
       }
     } else {
-      add(.consumerDisconnected, disconnectedMs(from: stop, to: end, clusterState))
+      add(.consumerDisconnected, disconnectedMs(from: stop, to: end, cluster))
     }
     // A call that timed out after the drop may have begun before it.
     if let droppedAt, let began = run.buckets.map({ $0.last.at - $0.waitMs }).max() {
@@ -95,10 +96,10 @@ extension FailedCalls {
   /// Adds the stages between the first node's drop and the consumer's.
   private mutating func addDelivery(
     from known: Instant, to end: Instant, _ removals: [OfferChanges.Change], nodes: Set<NodeID>,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
     let drops = nodes.compactMap { node in removals.first { $0.node == node }?.at }
-    let isDisconnected = 2 * disconnectedMs(from: known, to: end, clusterState) > end - known
+    let isDisconnected = 2 * disconnectedMs(from: known, to: end, cluster) > end - known
     if isDisconnected {
       add(.consumerDisconnected, end - min(nodeDroppedAt ?? known, known + Listing.spreadMs))
     } else if let sent = nodeDroppedAt
@@ -111,24 +112,24 @@ extension FailedCalls {
     }
   }
 
-  private mutating func addUndroppedStage(_ clusterState: ClusterState) {
+  private mutating func addUndroppedStage(_ cluster: ClusterState) {
     let start = stoppedAt ?? first
     // Without the servers' logs, an unchanged list proves nothing while no list could arrive.
     if missingLogs.contains(.servers) {
-      add(.consumerDisconnected, disconnectedMs(from: start, to: last, clusterState))
+      add(.consumerDisconnected, disconnectedMs(from: start, to: last, cluster))
     }
     if stages.isEmpty { stages = [(.stillRegistered, last - start)] }
   }
 
   /// Sets and returns the time of the provider's stop, from its log, its deregistration or the first failed call.
   private mutating func setStop(
-    of listing: Listing, _ run: CallRun, _ witnesses: Witnesses, _ clusterState: ClusterState
+    of listing: Listing, _ run: CallRun, _ witnesses: Witnesses, _ cluster: ClusterState
   )
     -> Instant
   {
-    let host = clusterState.names.ip(listing.instance)
+    let host = cluster.names.ip(listing.instance)
     let providers = (witnesses.applicationsByHost[host] ?? []).filter { $0 != consumer }
-    let shutdowns = providers.count == 1 ? clusterState.state(of: providers[0]).stopping : []
+    let shutdowns = providers.count == 1 ? cluster.nodes[providers[0]].stopping : []
     let earliest = max(listing.from, first - run.buckets[0].waitMs - Listing.cacheMs)
     let logged = (shutdowns + [listing.deregistration].compactMap { $0 }).map(\.at)
       .first { earliest <= $0 && $0 <= first + Listing.spreadMs }
@@ -142,8 +143,8 @@ extension FailedCalls {
     return stop
   }
 
-  private func disconnectedMs(from: Instant, to: Instant, _ clusterState: ClusterState) -> Int64 {
-    clusterState.consumers.disconnections(of: consumer).reduce(0) {
+  private func disconnectedMs(from: Instant, to: Instant, _ cluster: ClusterState) -> Int64 {
+    cluster.consumers.disconnections(of: consumer).reduce(0) {
       $0 + max(0, min(to, $1.until?.at ?? to) - max(from, $1.from.at))
     }
   }
@@ -153,14 +154,13 @@ extension FailedCalls {
   }
 
   /// Whether the calls have stopped failing; nil if the consumer's log may only have ended.
-  func isOver(_ clusterState: ClusterState) -> Bool? {
+  func isOver(_ cluster: ClusterState) -> Bool? {
     let listings = Listing.all(
-      in: clusterState.consumers.list(of: consumer, service), forCallsFrom: first, named: [instance]
-    )
+      in: cluster.consumers.list(of: consumer, service), forCallsFrom: first, named: [instance])
     if failure == .noInstance {
       return listings.contains { $0.dropped?.at ?? $0.supersededAt > last + Listing.spreadMs }
     }
-    let now = clusterState.latest
+    let now = cluster.latest
     let intervalMs = count < 3 ? Self.assumedIntervalMs : (last - first) / Int64(count - 1)
     let drop = instance.isNone ? nil : listings.last { $0.instance == instance }?.dropped?.at
     if let expiry = (droppedAt ?? drop).map({ $0 + Listing.cacheMs }), last <= expiry, expiry < now
@@ -170,6 +170,6 @@ extension FailedCalls {
     let quietUntil = last + max(Self.minQuietMs, 5 * intervalMs)
     guard now > quietUntil else { return false }
     let isDropped = droppedAt != nil || stages.contains { $0.cause == .balancerCache }
-    return isDropped || clusterState.state(of: consumer).lastSeen ?? last > quietUntil ? true : nil
+    return isDropped || cluster.nodes[consumer].lastSeen ?? last > quietUntil ? true : nil
   }
 }

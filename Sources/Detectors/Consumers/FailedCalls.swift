@@ -1,4 +1,5 @@
-package import Analysis
+import Cluster
+package import Events
 package import Primitives
 
 /// The failed calls of one consumer to one instance during one outage, and where the time went.

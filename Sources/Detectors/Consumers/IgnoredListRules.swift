@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// A library that can ignore an empty list; patterns give the raw value as `a`.
@@ -36,8 +37,8 @@ struct IgnoredListRules: EpisodeDetector {
 
   mutating func prepare(nodeCount: Int) { hasServers = nodeCount > 0 }
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    let lists = clusterState.consumers
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    let lists = cluster.consumers
     var subjects: [Finding.Subject] = []
     for service in lists.services(of: event.node) {
       guard let ignored = lists.list(of: event.node, service)?.ignored,
@@ -46,7 +47,7 @@ struct IgnoredListRules: EpisodeDetector {
       subjects += ignored.kept.map { Finding.Subject(service: service, instance: $0) }
     }
     for subject in subjects.isEmpty ? [Finding.Subject(service: event.service)] : subjects {
-      let names = clusterState.names
+      let names = cluster.names
       let key =
         subject.instance.isNone
         ? names.serviceName(subject.service) : names.text(names.address(subject.instance))
@@ -59,15 +60,15 @@ struct IgnoredListRules: EpisodeDetector {
     }
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    if !episodes.open.isEmpty { finish(clusterState) }
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    if !episodes.open.isEmpty { finish(cluster) }
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
+  mutating func finish(_ cluster: ClusterState) {
     for (subject, episode, holders) in Array(episodes.open.values) where !subject.service.isNone {
       var ends: [Citation] = []
       for consumer in holders.current {
-        guard let end = Self.end(of: subject.service, in: consumer, clusterState) else { continue }
+        guard let end = Self.end(of: subject.service, in: consumer, cluster) else { continue }
         episodes.open[subject]?.note.current.remove(consumer)
         ends.append(end)
       }
@@ -83,10 +84,10 @@ struct IgnoredListRules: EpisodeDetector {
   }
 
   /// The line since which a consumer no longer keeps an outdated list; nil if it still does.
-  private static func end(of service: ServiceID, in consumer: NodeID, _ clusterState: ClusterState)
+  private static func end(of service: ServiceID, in consumer: NodeID, _ cluster: ClusterState)
     -> Citation?
   {
-    let lists = clusterState.consumers
+    let lists = cluster.consumers
     guard let list = lists.list(of: consumer, service) else { return nil }
     guard let since = list.ignored?.line.at else {
       let lines: [Citation?] = [list.last, lists.stopped(consumer), lists.restarted(consumer)]
@@ -94,15 +95,15 @@ struct IgnoredListRules: EpisodeDetector {
     }
     // Without an earlier list, the group of the service was a guess.
     for other in lists.services(of: consumer) where list.current.isEmpty && other != service {
-      guard clusterState.names.serviceName(other) == clusterState.names.serviceName(service),
+      guard cluster.names.serviceName(other) == cluster.names.serviceName(service),
         let later = lists.list(of: consumer, other), later.last.at >= since, !later.current.isEmpty
       else { continue }
       return later.last
     }
     // A client logs nothing if the next list equals the one that it kept.
     guard let node = lists.node(usedBy: consumer, at: since),
-      clusterState.lastDelivered(of: service, on: node) > 0,
-      let pushed = clusterState.lastList(of: service, on: node),
+      cluster.services.lastDelivered(of: service, on: node) > 0,
+      let pushed = cluster.services.lastList(of: service, on: node),
       pushed.at > since + Tolerance.sameMoment
     else { return nil }
     return pushed

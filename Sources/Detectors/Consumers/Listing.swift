@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// A period in which a consumer's list offered an instance, and how that period ended on the nodes.

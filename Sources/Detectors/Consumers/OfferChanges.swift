@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// When each node began and ceased to offer the instances of one service.
@@ -51,9 +52,9 @@ struct OfferChanges: Sendable {
   }
 
   /// Copies the changes that the instances' histories and the consumers' lists show now.
-  mutating func update(_ service: ServiceID, _ clusterState: ClusterState) {
-    let names = clusterState.names
-    let history = ServiceHistory(service, clusterState)
+  mutating func update(_ service: ServiceID, _ cluster: ClusterState) {
+    let names = cluster.names
+    let history = ServiceHistory(service, cluster)
     nodes.formUnion(history.replays.map(\.node))
     for one in history.changedKeys.map(history.history) where !one.key.host.isNone {
       for (track, transitions) in zip(one.tracks, one.transitions) {
@@ -77,15 +78,15 @@ struct OfferChanges: Sendable {
         }
       }
     }
-    for consumer in clusterState.consumers.consumers(of: service) {
-      let list = clusterState.consumers.list(of: consumer, service)
-      let recent = list?.periods(since: clusterState.latest - CallRun.longestPauseMs, or: []) ?? []
+    for consumer in cluster.consumers.consumers(of: service) {
+      let list = cluster.consumers.list(of: consumer, service)
+      let recent = list?.periods(since: cluster.latest - CallRun.longestPauseMs, or: []) ?? []
       for period in recent where period.receivesCalls {
         for (kind, line) in [(Change.Kind.offered, period.from), (.dropped, period.until)] {
-          guard let line, clusterState.latest - line.at < CallRun.longestPauseMs,
+          guard let line, cluster.latest - line.at < CallRun.longestPauseMs,
             kind == .dropped ? period.end != .consumerStopped : !period.isFromBefore
           else { continue }
-          let node = clusterState.consumers.node(usedBy: consumer, at: line.at) ?? .none
+          let node = cluster.consumers.node(usedBy: consumer, at: line.at) ?? .none
           record(
             Change(kind: kind, node: node, instance: period.instance, line: line),
             host: names.ip(period.instance))

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Primitives
 
 /// The action that a logged error needs from the user.
@@ -91,9 +91,7 @@ extension DispositionRule {
       Self("start-failure-explained", .explained, omits: true) { $0.isExplainedStartFailure },
       Self("may-block-start", .toCheck, severity: .notice, certainty: .likely) { $0.mayBlockStart },
       Self("start-or-stop", .harmless, omits: true) { $0.isPartOfStartOrStop || $0.isPartOfWaking },
-      Self("leaving-cluster", .harmless, omits: true) {
-        $0.error.began >= $0.departure ?? .distantFuture
-      },
+      Self("leaving-cluster", .harmless, omits: true) { $0.departure.happened(by: $0.error.began) },
       Self("cluster-shutdown", .harmless, omits: true) { $0.followsClusterShutdown },
       Self("ordinary-start", .harmless, omits: true) { $0.isPartOfOrdinaryStart },
       Self("no-override-rules", .harmless, omits: true) { $0.logged.isAboutOverrides },

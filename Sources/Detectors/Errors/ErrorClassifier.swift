@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Primitives
 
 /// Classifies single records with the scanner and extractor that read a paste, so that `explain` agrees with the report.

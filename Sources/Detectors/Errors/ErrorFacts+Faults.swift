@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The conditions under which a server's error is evidence of a fault, and ends with it.
@@ -34,7 +35,7 @@ extension ErrorFacts {
       logged.suppressionConditions.contains(.disturbed)
         || logged.suppressionConditions.contains(.reconnected)
     else { return false }
-    let cluster = context.clusterState
+    let cluster = context.cluster
     let peers = cluster.servers.filter { $0 != state.node }
     let named = peers.filter { peer in
       peer == error.to
@@ -46,7 +47,7 @@ extension ErrorFacts {
     let unnamed = peers.filter {
       logged.server == nil || cluster.nodeNames.addresses(of: $0).isEmpty
     }
-    return (named.isEmpty ? unnamed : named).map(cluster.state(of:)).contains { peer in
+    return (named.isEmpty ? unnamed : named).map { cluster.nodes[$0] }.contains { peer in
       if let stop = peer.lastStop, stop.at - Tolerance.sameRequest <= error.began {
         return state.lastStop != nil
       }
@@ -57,17 +58,17 @@ extension ErrorFacts {
 
   /// True for the failed raft connections with which a node starts, if no log shows that its peers ran by then.
   var isAboutAwaitedMember: Bool {
-    let cluster = context.clusterState
+    let cluster = context.cluster
     guard let start = state.raftStart, error.opener?.log == .alipayJraft, !logged.isLasting,
       logged.suppressionConditions.contains(.disturbed) || logged.event == .raftRpcFailed,
-      cluster.standalone(state.node) == nil
+      cluster.nodes[state.node].standalone == nil
     else { return false }
     // A leader sends to the third member only after the second has come; `RaftRules` reports a later failure.
     let isOfLeader = logged.event == .raftRpcFailed && error.began >= start
     let peers =
       cluster.node(of: logged.peer).map { [$0] }
       ?? cluster.servers.filter { $0 != state.node && cluster.nodeNames.addresses(of: $0).isEmpty }
-    let starts = peers.compactMap { cluster.state(of: $0).firstStart }
+    let starts = peers.compactMap { cluster.nodes[$0].firstStart }
     if isOfLeader, starts.contains(where: { error.ended <= $0.upperBound }) { return true }
     return cluster.servers.count == 1 && !cluster.coverage.has(.nacosCluster, on: state.node)
       && (isOfLeader || abs(error.began - start) <= Tolerance.elections)
@@ -80,7 +81,7 @@ extension ErrorFacts {
     else { return false }
     // A pool warns when it replaces a connection that has broken, and then goes on.
     guard logged.isError || error.ended - error.began > Tolerance.sameRequest else { return false }
-    let history = context.clusterState.history(of: state.node)
+    let history = context.cluster.history(of: state.node)
     // A start that fails can take minutes, and can leave a process that keeps trying.
     return [error.began, error.ended].contains {
       state.wasUp(at: $0) && history.isRunning(at: $0) && history.isSettled(at: $0)

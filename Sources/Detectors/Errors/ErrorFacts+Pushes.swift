@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The conditions under which a logged push failure needs no action.
@@ -35,7 +36,7 @@ extension ErrorFacts {
 
   /// True if some pushes of the node arrived, and its logs are more than an excerpt that was chosen for the failures.
   private var showsWorkingPushes: Bool {
-    let (coverage, node) = (context.clusterState.coverage, state.node)
+    let (coverage, node) = (context.cluster.coverage, state.node)
     let isWhole =
       coverage.hasConnectionChecks(on: node) || coverage.isRegular(.namingServer, on: node)
     return state.hasPushes && isWhole

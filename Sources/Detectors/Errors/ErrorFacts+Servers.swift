@@ -1,13 +1,14 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The conditions under which the servers' logs explain an application's error.
 extension ErrorFacts {
   /// True for an error about Nacos that began when all servers were shut down.
   var followsClusterShutdown: Bool {
-    guard isBesideServers, concernsNacos || isAboutInstance, context.clusterState.shutdown != nil
+    guard isBesideServers, concernsNacos || isAboutInstance, context.cluster.shutdown != nil
     else { return false }
-    return error.began >= context.clusterState.closing
+    return error.began >= context.cluster.closing
       && !SyntheticTime.holds(error.began.milliseconds)
   }
 
@@ -39,9 +40,9 @@ extension ErrorFacts {
       && (logged.isExplained ? !concernsNacos : logged.isApplicationLogic)
   }
 
-  var isBesideServers: Bool { !context.clusterState.isPrimary(state.node) }
+  var isBesideServers: Bool { !context.cluster.isPrimary(state.node) }
 
-  private var namesServer: Bool { context.clusterState.node(of: logged.peer) != nil }
+  private var namesServer: Bool { context.cluster.node(of: logged.peer) != nil }
 
   private var concernsNacos: Bool {
     logged.isAboutNacos || logged.isNacosConnectionError || namesServer

@@ -1,16 +1,17 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The rest of the analysis, indexed once for the triage of all errors.
 final class ErrorContext {
-  let clusterState: ClusterState
+  let cluster: ClusterState
   let problemIndex: NodeProblemIndex
   var nodeProblems: [NodeProblem] { problemIndex.all }
   /// The findings of other rules, without and with an operation.
   private let findings: (standing: [Finding], judged: [Finding])
   /// The service names and instance addresses that each node problem affected, by its index.
   private(set) lazy var affectedByProblem = NodeProblemFinder.affected(
-    by: problemIndex, findings.standing + findings.judged, clusterState.names)
+    by: problemIndex, findings.standing + findings.judged, cluster.names)
   let others: OtherFindingsIndex
   let starts: StartStopErrorClassifier
   /// The instances that stay listed without heartbeats.
@@ -36,9 +37,9 @@ final class ErrorContext {
 
   init(
     _ errors: [Finding], standing: [Finding], judged: [Finding], problems: [NodeProblem],
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
-    self.clusterState = clusterState
+    self.cluster = cluster
     problemIndex = NodeProblemIndex(problems)
     findings = (standing, judged)
     criticalErrors = Dictionary(
@@ -47,19 +48,19 @@ final class ErrorContext {
     ).mapValues { $0.sorted { $0.ended < $1.ended } }
     others = OtherFindingsIndex(
       [standing, judged].flatMap { $0.borrowed.filter { $0.severity >= .warning } })
-    starts = StartStopErrorClassifier(errors, clusterState)
+    starts = StartStopErrorClassifier(errors, cluster)
     failedCalls = Dictionary(grouping: standing.compactMap(\.calls), by: \.consumer)
     ghosts = Set(standing.borrowed.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
     sleeps = standing.borrowed.filter { $0.rule == .instanceExpired && $0.variant == .slept }
-    hasSeveralApplications = clusterState.applications.count > 1
-    lastDated[.server] = clusterState.lastDated(of: clusterState.servers)
-    lastDated[.application] = clusterState.lastDated(of: clusterState.applications)
+    hasSeveralApplications = cluster.applications.count > 1
+    lastDated[.server] = cluster.lastDated(of: cluster.servers)
+    lastDated[.application] = cluster.lastDated(of: cluster.applications)
     guard
       errors.borrowed.contains(where: {
         $0.logged?.suppressionConditions.contains(.updated) == true
       })
     else { return }
-    for operation in clusterState.operations.all
+    for operation in cluster.operations.all
     where operation.opener.kind == .update && operation.status == 200 {
       guard let period = operation.executed ?? operation.requested else { continue }
       lastUpdates[period.node] = max(period.from, lastUpdates[period.node] ?? .distantPast)
@@ -101,7 +102,7 @@ final class ErrorFacts {
     self.error = error
     self.logged = logged
     self.context = context
-    state = context.clusterState.state(of: node)
+    state = context.cluster.nodes[node]
   }
 
   /// Whether the error is still active.
@@ -136,7 +137,7 @@ final class ErrorFacts {
   /// True if every line is about a call to an address that left the consumer's lists when the lines ended.
   var isAboutDroppedProviders: Bool {
     guard !logged.callTargets.isEmpty, !logged.callTargets.contains(.none) else { return false }
-    let (names, lists) = (context.clusterState.names, context.clusterState.consumers)
+    let (names, lists) = (context.cluster.names, context.cluster.consumers)
     let periods = lists.services(of: state.node).flatMap { lists.periods(of: state.node, $0) }
     let span = error.began...max(error.began, error.ended) + Tolerance.beatExpiry
     let drops = logged.callTargets.compactMap { target -> Instant? in
@@ -151,14 +152,14 @@ final class ErrorFacts {
   /// True if the error says that updates fail, and the node has executed one since.
   var hasWorkedSince: Bool {
     logged.suppressionConditions.contains(.updated)
-      && context.lastUpdates[state.node] ?? .distantPast > error.ended
+      && context.lastUpdates[state.node].happened(after: error.ended)
   }
 
   // MARK: starts and stops
 
   /// The time from which the node was no member any more, if it has been shut down since.
   var departure: Instant? {
-    context.clusterState.retirement(of: state.node).map { $0 - Tolerance.sameMoment }
+    context.cluster.history(of: state.node).retirement.map { $0 - Tolerance.sameMoment }
   }
 
   /// True for a bare "start failed" next to a more specific error.
@@ -181,9 +182,9 @@ final class ErrorFacts {
   var isPartOfWaking: Bool {
     guard isOver, !logged.isFromApplication,
       logged.resource == .database || logged.suppressionConditions.contains(.disturbed),
-      logged.resource != .stall, let sleep = context.clusterState.sleep(before: error.began)
+      logged.resource != .stall, let sleep = context.cluster.sleep(before: error.began)
     else { return false }
-    return context.clusterState.sleep(before: error.ended) == sleep
+    return context.cluster.sleep(before: error.ended) == sleep
       && state.runsContinuously(from: sleep.lowerBound, to: error.ended)
   }
 
@@ -196,7 +197,7 @@ final class ErrorFacts {
     // Without the servers' logs, the start itself may be what the user asks about.
     return logged.isFromApplication && !logged.isError && !logged.isSevere
       && !logged.suppressionConditions.contains(.filled)
-      && !context.clusterState.servers.isEmpty && isWithinSuccessfulStart
+      && !context.cluster.servers.isEmpty && isWithinSuccessfulStart
   }
 
   private var isWithinSuccessfulStart: Bool {
@@ -271,7 +272,7 @@ final class ErrorFacts {
   /// True if all nodes log an error from start to end that some versions log by mistake, and no error that a real fault
   /// would bring.
   var isLikelyMistaken: Bool {
-    let cluster = context.clusterState
+    let cluster = context.cluster
     guard logged.mayBeMistaken, cluster.servers.count > 1 else { return false }
     let own = logged.pattern
     let isThroughout = cluster.servers.allSatisfy { node in
@@ -289,7 +290,7 @@ final class ErrorFacts {
 
   /// True if a node repeats an error from its first line to its last, except while it is down or paused.
   private func spansLogs(_ error: Finding, of node: NodeID) -> Bool {
-    let (state, count) = (context.clusterState.state(of: node), error.measured[.count] ?? 1)
+    let (state, count) = (context.cluster.nodes[node], error.measured[.count] ?? 1)
     guard let first = state.firstSeen, let last = state.lastSeen else { return false }
     guard count > 1 else { return last - first <= LoggedErrorRules.near / 2 }
     // Short logs leave no room for more than the error's own rhythm.

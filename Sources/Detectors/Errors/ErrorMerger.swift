@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Merges the episodes of each kind of error into one finding.
@@ -20,7 +21,7 @@ struct ErrorMerger {
   mutating func append(_ episode: Finding, _ context: ErrorContext) {
     guard let logged = episode.logged else { return }
     var error = episode
-    let (starts, clusterState) = (context.starts, context.clusterState)
+    let (starts, cluster) = (context.starts, context.cluster)
     let kind = MergeKey(
       id: logged.mergeID, node: error.affected, key: error.key, subject: error.subject)
     // Do not merge a few new lines with an earlier process's error, or a failed start with one before a successful
@@ -28,10 +29,10 @@ struct ErrorMerger {
     if let index = indices[kind],
       !logged.isBrief && !starts.isGivenUp(of: error) && starts.followsStartClosely(error)
         || !starts.separate(errors[index], from: error),
-      !Self.isNewOccurrence(error, after: errors[index], clusterState),
+      !Self.isNewOccurrence(error, after: errors[index], cluster),
       !Self.isOfAnotherFault(error, than: errors[index], context)
     {
-      if Self.goesOn(errors[index], with: error, clusterState) { error.verdict = .proved }
+      if Self.goesOn(errors[index], with: error, cluster) { error.verdict = .proved }
       errors[index].join(error)
     } else {
       indices[kind] = errors.count
@@ -41,13 +42,13 @@ struct ErrorMerger {
 
   /// True if an ongoing application error is a new occurrence rather than a continuation of one that ended long ago.
   private static func isNewOccurrence(
-    _ error: Finding, after earlier: Finding, _ clusterState: ClusterState
+    _ error: Finding, after earlier: Finding, _ cluster: ClusterState
   ) -> Bool {
     guard let logged = error.logged, logged.isFromApplication, !logged.isMinor,
       let node = error.affected.first, error.healed != true, earlier.healed == true
     else { return false }
     // Requests that fail within one run have had no fix in between.
-    let isOfOneRun = !logged.endsOnReconnect && clusterState.state(of: node).ran(at: earlier.began)
+    let isOfOneRun = !logged.endsOnReconnect && cluster.nodes[node].ran(at: earlier.began)
     return !isOfOneRun && error.began - earlier.began > 6 * LoggedErrorRules.quietAfterSingleMs
   }
 
@@ -71,17 +72,16 @@ struct ErrorMerger {
 
   /// True if a proved fault resumes after a short pause at the end of the logs, so that it needs no new proof of
   /// persisting.
-  private static func goesOn(_ fault: Finding, with last: Finding, _ clusterState: ClusterState)
-    -> Bool
+  private static func goesOn(_ fault: Finding, with last: Finding, _ cluster: ClusterState) -> Bool
   {
     guard let node = last.affected.first, !node.isNone, let logged = last.logged else {
       return false
     }
     return fault.logged?.isProved == true && fault.severity > .notice && logged.doubt == nil
-      && (clusterState.isStandalone || !logged.suppressionConditions.contains(.disturbed))
+      && (cluster.isStandalone || !logged.suppressionConditions.contains(.disturbed))
       && last.began - fault.ended < LoggedErrorRules.quietAfterSingleMs
-      && clusterState.now(of: clusterState.role(of: node)) - last.ended < LoggedErrorRules.near
-      && clusterState.state(of: node).runsContinuously(from: fault.ended, to: last.ended)
+      && cluster.now(of: cluster.role(of: node)) - last.ended < LoggedErrorRules.near
+      && cluster.nodes[node].runsContinuously(from: fault.ended, to: last.ended)
   }
 }
 

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 import Primitives
 
 /// Decides the disposition of every logged error by the rules in `DispositionRule.all`.
@@ -13,13 +14,13 @@ package struct ErrorTriage {
   /// Triages the errors among `standing`, the findings without an operation; `judged` holds those about operations.
   package init(
     _ standing: [Finding], beside judged: [Finding], problems: [NodeProblem],
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
     findings = standing.borrowed.filter { !$0.isLoggedError }
     var episodes = standing.borrowed.filter { $0.isLoggedError }
     guard !episodes.isEmpty else { return }
     let context = ErrorContext(
-      episodes, standing: findings, judged: judged, problems: problems, clusterState)
+      episodes, standing: findings, judged: judged, problems: problems, cluster)
     for index in episodes.indices { decideStatus(&episodes[index], context) }
     context.indexStartFailures(episodes)
     let merged = merge(consume episodes, context)

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The evidence on whether a logged error without an explicit recovery line is still active at the end of the logs.
@@ -6,7 +7,7 @@ final class FinalErrorStatus {
   private let error: Finding
   private let logged: LoggedError
   private let state: NodeState
-  private let clusterState: ClusterState
+  private let cluster: ClusterState
   /// Time of the node's last line, or of its failed start.
   ///
   /// Lines after a failed start are no evidence of recovery.
@@ -20,8 +21,8 @@ final class FinalErrorStatus {
 
   init(_ facts: ErrorFacts) {
     (error, logged, state) = (facts.error, facts.logged, facts.state)
-    clusterState = facts.context.clusterState
-    latest = facts.context.lastDated[clusterState.role(of: facts.state.node)] ?? .distantPast
+    cluster = facts.context.cluster
+    latest = facts.context.lastDated[cluster.role(of: facts.state.node)] ?? .distantPast
     last = facts.state.gaveUp(after: facts.error.began) ?? facts.state.lastSeen ?? .distantPast
   }
 
@@ -69,10 +70,9 @@ final class FinalErrorStatus {
   /// True if an application's log ends while it cannot reach Nacos, but another application started successfully later.
   var isOverForOthers: Bool {
     isFromRunningApplication && logged.isNacosConnectionError
-      && clusterState.applications.compactMap { clusterState.state(of: $0).launches.lastUp }
-        .contains {
-          $0 > last + near && !SyntheticTime.holds($0.milliseconds)
-        }
+      && cluster.applications.compactMap { cluster.nodes[$0].launches.lastUp }.contains {
+        $0 > last + near && !SyntheticTime.holds($0.milliseconds)
+      }
   }
 
   private var silence: Int64 { logged.isLasting || !isDated ? 0 : last - error.ended }
@@ -84,13 +84,12 @@ final class FinalErrorStatus {
       logged.isError && logged.suppressionConditions.contains(.starting)
       && error.ended <= (state.firstSeen ?? last) + settling
     // An error that repeats until its log ends at midnight continues in a file that was not read.
-    let zone = Int64(clusterState.zoneMinutes(of: state.node)) * 60_000
+    let zone = Int64(cluster.clocks.zoneMinutes(of: state.node)) * 60_000
     let toMidnight = CivilCalendar.day - (error.ended.milliseconds + zone) % CivilCalendar.day
     let isCutOff =
       logged.isRepeated && toMidnight <= logged.repeatIntervalMs
-      && !clusterState.coverage.shows(
-        log, on: state.node, at: error.ended + toMidnight, proof: .end
-      ).isComplete
+      && !cluster.coverage.shows(log, on: state.node, at: error.ended + toMidnight, proof: .end)
+        .isComplete
     return !isCutOff && !logged.needsLaterWrite
       && silence > (isAtBeginning ? min(logged.quietMs, 2 * settling) : logged.quietMs)
   }
@@ -126,7 +125,7 @@ final class FinalErrorStatus {
   /// Its recovery may follow the last line read.
   var isTooNew: Bool {
     (logged.mustPersist || logged.isMinor && !logged.isPasted) && error.severity > .notice
-      && error.began > clusterState.closing(of: clusterState.role(of: state.node)) - near
+      && error.began > cluster.closing(of: cluster.role(of: state.node)) - near
   }
 
   /// True if the error needs a restart and came from the latest start.
@@ -139,7 +138,7 @@ final class FinalErrorStatus {
   /// Such errors survive a restart, and only that log shows recovery.
   var isUnwitnessed: Bool {
     logged.isLasting && log == .alipayJraft
-      && !clusterState.coverage.showsLastStart(in: log, of: state.node)
+      && !cluster.coverage.showsLastStart(in: log, of: state.node)
   }
 
   /// True if an ongoing error would have been logged again by now.
@@ -172,8 +171,7 @@ final class FinalErrorStatus {
   private var isBesideStart: Bool {
     guard SyntheticTime.holds(error.ended.milliseconds) else { return false }
     return state.started.last.map { !SyntheticTime.holds($0.at.milliseconds) } == true
-      || clusterState.role(of: state.node) == .server
-        && clusterState.coverage.hasRegularLines(on: state.node)
+      || cluster.role(of: state.node) == .server && cluster.coverage.hasRegularLines(on: state.node)
   }
 
   /// True if the error has only a time of day and no other log dates it.
@@ -187,14 +185,14 @@ final class FinalErrorStatus {
     // Other logs continue for days after this one's last date.
     let mayBeGivenUp =
       logged.hasHistory && SyntheticTime.isTimeOfDay(error.ended.milliseconds)
-      && latest > (state.lastDated ?? .distantPast) + 2 * UnresolvedIssues.longAgo
+      && !state.lastDated.happened(since: latest - 2 * UnresolvedIssues.longAgo)
     return !logged.isMinor && (lacksDay && !isSilent || mayBeGivenUp)
   }
 
   /// True if the servers' logs continue long after an application's fault, so that its state is unknown.
   private var endsLongBeforeServers: Bool {
-    !clusterState.isPrimary(state.node) && error.severity >= .warning
-      && clusterState.lastDated(of: clusterState.servers).map {
+    !cluster.isPrimary(state.node) && error.severity >= .warning
+      && cluster.lastDated(of: cluster.servers).map {
         $0 - error.ended > LoggedErrorRules.longBefore
       } == true
   }

@@ -1,4 +1,5 @@
-package import Analysis
+import Cluster
+package import Events
 package import Primitives
 
 /// The details of a logged error, combining its pattern's definition with its context to produce the user-facing text.

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// Detects `logged-error`: errors that Nacos or an application logged, described by their patterns.
@@ -114,18 +115,17 @@ package struct LoggedErrorRules: UntimedDetector {
     cause: ErrorWords.outsiderCause,
     remedy: ErrorWords.outsiderRemedy(peer: "{peer}"))
 
-  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  package mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
-    case .loggedError: recordError(event, clusterState)
+    case .loggedError: recordError(event, cluster)
     case .alive:
       if event.log == .client {
         written[event.node, default: [:]][event.evidence.source] = event.at
       }
     case .version:
-      let versionNode =
-        event.peer.isNone ? event.node : clusterState.node(of: event.peer)
+      let versionNode = event.peer.isNone ? event.node : cluster.node(of: event.peer)
       guard let versionNode, !event.name.isNone else { return }
-      let text = clusterState.names.text(event.name)
+      let text = cluster.names.text(event.name)
       if versions[versionNode]?.last?.text != text {
         versions[versionNode, default: []].append((event.at, text))
       }
@@ -148,9 +148,8 @@ package struct LoggedErrorRules: UntimedDetector {
       // A caller that found or reached no instance may have called during the provider's restart.
       guard !event.service.isNone, event.log == .client || last != nil else { return }
       let address =
-        event.instance.isNone
-        ? nil : clusterState.names.text(clusterState.names.address(event.instance))
-      let service = clusterState.names.serviceName(event.service)
+        event.instance.isNone ? nil : cluster.names.text(cluster.names.address(event.instance))
+      let service = cluster.names.serviceName(event.service)
       if event.log == .client { offered[service] = event.at }
       for (key, _, details) in episodes.open.values where details.event.log == .client {
         let isMissed = details.fields["name"] == service && has(.offered, key)
@@ -190,8 +189,7 @@ package struct LoggedErrorRules: UntimedDetector {
         // The start succeeded despite its warnings. They are kept if the input holds only that start.
         let isPassed =
           !details.event.isError && faults(key).allSatisfy(\.until.isEmpty)
-          && event.at - (clusterState.state(of: event.node).firstSeen ?? event.at)
-            > Self.quietAfterSingleMs
+          && event.at - (cluster.nodes[event.node].firstSeen ?? event.at) > Self.quietAfterSingleMs
         if isPassed && !has(.filled, key)
           || event.at - episode.last > (isFatal ? LoggedErrorRules.near : Tolerance.longestStart)
         {
@@ -242,7 +240,7 @@ package struct LoggedErrorRules: UntimedDetector {
     episodes.close(key)
   }
 
-  private mutating func recordError(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func recordError(_ event: Event, _ cluster: ClusterState) {
     let reason = event.reasonPattern
     let isFault = reason.flatMap { patterns?.isFault(PatternIndex($0)) }
     var key = EpisodeKey(
@@ -262,7 +260,7 @@ package struct LoggedErrorRules: UntimedDetector {
     {
       return
     }
-    if clusterState.isAboutNewRaftGroup(event) { return }
+    if event.isAboutNewRaftGroup(in: cluster) { return }
     // Of two changes at once, the newer one has won.
     if let stored = lastStored[key.node], stored.name == key.name,
       event.at - stored.at <= Self.moment,
@@ -291,14 +289,14 @@ package struct LoggedErrorRules: UntimedDetector {
       // Spring warns that it gives up a start before it logs the trace that says why.
       if event.isError, !details.event.isError {
         details.event = event
-        details.fields = Self.fields(of: event, clusterState)
+        details.fields = Self.fields(of: event, cluster)
       }
     }
     if isRepeat { return }
     // After too long a pause, `append` has just closed the previous episode.
     let pause = episodes.closed[closedCount...].first.map { event.at - $0.episode.last } ?? 0
-    let peer = event.peer.isNone ? "" : clusterState.names.text(event.peer)
-    let fields = Self.fields(of: event, clusterState)
+    let peer = event.peer.isNone ? "" : cluster.names.text(event.peer)
+    let fields = Self.fields(of: event, cluster)
     let unreached =
       peer.isEmpty ? fields[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
     // A failing scheduled job recurs at a fixed interval.
@@ -306,20 +304,20 @@ package struct LoggedErrorRules: UntimedDetector {
     let isPeriodic = before.map { abs($0 - pause) < pause / 20 } == true
     let details = ErrorEpisode(
       event: event, reason: reason, period: isPeriodic ? pause : 0, fields: fields, peer: peer,
-      peerNode: clusterState.node(of: peer) ?? .none,
-      isOfItself: unreached.flatMap(clusterState.node(of:)) == event.node,
-      isAlone: clusterState.standalone(event.node) != nil, unreached: unreached ?? "",
+      peerNode: cluster.node(of: peer) ?? .none,
+      isOfItself: unreached.flatMap(cluster.node(of:)) == event.node,
+      isAlone: cluster.nodes[event.node].standalone != nil, unreached: unreached ?? "",
       isUnwitnessed: isUnwitnessed,
       isFromOutsider: definition(key)?.event == EventKind.identityRefused.rawValue
-        && clusterState.node(of: peer) == nil
-        && (clusterState.standalone(event.node) != nil || clusterState.membership.excludes(peer)),
+        && cluster.node(of: peer) == nil
+        && (cluster.nodes[event.node].standalone != nil || cluster.membership.excludes(peer)),
       callTargets: event.log == .client ? [event.callTarget] : [])
     episodes.begin(key, Citation(event), details)
     keysByNode[key.node, default: []].insert(key)
   }
 
-  private static func fields(of event: Event, _ clusterState: ClusterState) -> [String: String] {
-    event.other.isNone ? [:] : LoggedErrorFields.read(clusterState.names.text(event.other))
+  private static func fields(of event: Event, _ cluster: ClusterState) -> [String: String] {
+    event.other.isNone ? [:] : LoggedErrorFields.read(cluster.names.text(event.other))
   }
 
   private func isUnwitnessed(_ event: Event) -> Bool {

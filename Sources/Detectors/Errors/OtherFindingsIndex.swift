@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// The warnings and critical findings of other rules, indexed by cited record, and by node and time.

@@ -1,18 +1,19 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Decides which errors are explained by a node starting or stopping.
 struct StartStopErrorClassifier {
-  private let clusterState: ClusterState
+  private let cluster: ClusterState
   /// The estimated end of each start whose completion was not logged, based on when its errors stop.
   private var ends: [NodeID: Instant] = [:]
 
-  init(_ errors: [Finding], _ clusterState: ClusterState) {
-    self.clusterState = clusterState
+  init(_ errors: [Finding], _ cluster: ClusterState) {
+    self.cluster = cluster
     let periods = errors.map { (node: $0.affected.first, began: $0.began, ended: $0.ended) }
     for error in periods.sorted(by: { $0.began < $1.began }) {
       guard let node = error.node, !node.isNone else { continue }
-      let end = ends[node] ?? clusterState.state(of: node).processStart + Tolerance.recovery
+      let end = ends[node] ?? cluster.nodes[node].processStart + Tolerance.recovery
       ends[node] = error.began <= end ? max(end, error.ended + Tolerance.recovery) : end
     }
   }
@@ -27,14 +28,12 @@ struct StartStopErrorClassifier {
     guard earlier.healed == true, later.healed != true, let node = later.affected.first else {
       return false
     }
-    return clusterState.state(of: node).started.contains {
-      earlier.ended < $0.at && $0.at < later.began
-    }
+    return cluster.nodes[node].started.contains { earlier.ended < $0.at && $0.at < later.began }
   }
 
   /// False if the process had worked for minutes when it logged the error, so that it is not an earlier one that goes on.
   func followsStartClosely(_ error: Finding) -> Bool {
-    let starts = error.affected.first.map { clusterState.state(of: $0).started } ?? []
+    let starts = error.affected.first.map { cluster.nodes[$0].started } ?? []
     guard let up = starts.last(where: { $0.at < error.began }) else { return true }
     return error.began - up.at <= LoggedErrorRules.quietAfterSingleMs
   }
@@ -42,7 +41,7 @@ struct StartStopErrorClassifier {
   /// True if the node's last start was aborted after the error.
   func isGivenUp(of error: Finding) -> Bool {
     guard let node = error.affected.first, !node.isNone else { return false }
-    return clusterState.state(of: node).gaveUp(after: error.began) != nil
+    return cluster.nodes[node].gaveUp(after: error.began) != nil
   }
 
   /// True if the error is only a side effect of a shutdown.
@@ -58,14 +57,14 @@ struct StartStopErrorClassifier {
 
   /// True if the node came up before the error and had no failed start in between.
   private func ran(until error: Finding) -> Bool {
-    guard let state = error.affected.first.map(clusterState.state(of:)),
+    guard let state = error.affected.first.map({ cluster.nodes[$0] }),
       let up = state.started.last(where: { $0.at < error.began })
     else { return false }
     return !state.failedStartStops.contains { $0.at > up.at && $0.at <= error.began }
   }
 
   private func isStopping(_ node: NodeID, from: Instant, to: Instant) -> Bool {
-    let state = clusterState.state(of: node)
+    let state = cluster.nodes[node]
     let launch = state.launches.began.last { $0 <= to } ?? .distantPast
     return state.stopping.contains {
       from >= $0.at && to <= $0.at + Tolerance.recovery && launch <= $0.at
@@ -77,7 +76,7 @@ struct StartStopErrorClassifier {
   /// It is either the start's last line, or an unknown error that has not healed.
   func stops(at error: Finding) -> Bool {
     guard let node = error.affected.first, !node.isNone else { return false }
-    let state = clusterState.state(of: node)
+    let state = cluster.nodes[node]
     // An error before an aborted start may be its cause.
     if let stop = state.stopping.first(where: { $0.at >= state.processStart }),
       state.hasComeUp || stop.at < error.began
@@ -90,7 +89,7 @@ struct StartStopErrorClassifier {
 
   func explain(of node: NodeID, from: Instant, to: Instant) -> Bool {
     guard !node.isNone else { return false }
-    let state = clusterState.state(of: node)
+    let state = cluster.nodes[node]
     // A stop begins just before its first line, unless it aborts a start: then the preceding error is the cause.
     let early: Int64 = state.launches.isUnderWay(at: from) ? -1 : Tolerance.sameMoment
     let isOfKnown =

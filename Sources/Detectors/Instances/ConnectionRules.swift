@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `connection-flapping`: a client repeatedly connects and loses its connection.
@@ -43,19 +44,17 @@ struct ConnectionRules: Detector {
   /// The lowest port that systems give to a UDP subscriber by default.
   private static let firstEphemeralPort = 32_768
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.client.isNone, clusterState.runsNormally(event.node, at: event.at) else {
-      return
-    }
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    guard !event.client.isNone, cluster.runsNormally(event.node, at: event.at) else { return }
     switch event.kind {
-    case .clientConnect where clusterState.names.isConnection(event.client):
-      connected(event, clusterState)
+    case .clientConnect where cluster.names.isConnection(event.client):
+      connected(event, cluster)
     case .clientConnect: showsConnects = true
-    case .clientDisconnect where clusterState.names.isConnection(event.client):
-      lost(event, clusterState)
-    case .clientDisconnect where !clusterState.names.isPersistent(event.client):
-      guard !clusterState.hasPublished(event.client, on: event.node) else { return }
-      let (names, address) = (clusterState.names, clusterState.names.address(event.client))
+    case .clientDisconnect where cluster.names.isConnection(event.client):
+      lost(event, cluster)
+    case .clientDisconnect where !cluster.names.isPersistent(event.client):
+      guard !cluster.clients.hasPublished(event.client, on: event.node) else { return }
+      let (names, address) = (cluster.names, cluster.names.address(event.client))
       // Such lines cannot show that the client published nothing.
       guard !showsConnects, !address.isNone, 1..<Self.firstEphemeralPort ~= names.port(address)
       else { return leftBare(event) }
@@ -70,9 +69,9 @@ struct ConnectionRules: Detector {
     }
   }
 
-  private mutating func connected(_ event: Event, _ clusterState: ClusterState) {
-    guard clusterState.isNative(event.client, on: event.node) else { return }
-    let ip = clusterState.names.ip(event.client)
+  private mutating func connected(_ event: Event, _ cluster: ClusterState) {
+    guard cluster.clients.isNative(event.client, on: event.node) else { return }
+    let ip = cluster.names.ip(event.client)
     // Two simultaneous connections are two clients on one host.
     if youngOf[ip] != nil { chains.close(ip, minCount: minCount) }
     let one = RecentConnection(ip: ip, citation: Citation(event))
@@ -84,7 +83,7 @@ struct ConnectionRules: Detector {
     }
   }
 
-  private mutating func lost(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func lost(_ event: Event, _ cluster: ClusterState) {
     guard let one = young[event.client], one.citation.node == event.node else { return }
     forget(event.client, one)
     guard event.at - one.at <= short else { return }
@@ -104,8 +103,7 @@ struct ConnectionRules: Detector {
     (episode.last, episode.latest) = (event.at, Citation(event))
     chains.begin(
       one.ip, episode,
-      ReconnectChain(
-        client: event.client, nodes: [event.node], text: clusterState.names.text(one.ip)))
+      ReconnectChain(client: event.client, nodes: [event.node], text: cluster.names.text(one.ip)))
   }
 
   /// Forgets the connections that have lasted too long to count as flapping.
@@ -141,7 +139,7 @@ struct ConnectionRules: Detector {
 
   var isIdle: Bool { young.isEmpty && chains.open.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     forgetLastingConnections(at: second)
     chains.closeSilent(at: second, maxGapMs: short + next, minCount: minCount)
   }

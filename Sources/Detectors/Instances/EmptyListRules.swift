@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `empty-list-pushed`: subscribers received an empty list although providers are alive.
@@ -44,7 +45,7 @@ struct EmptyListRules: Detector {
   /// True if a pushed list has no instances at all, not even offline ones.
   static func isEmpty(_ push: Event) -> Bool { push.listSize == 0 && push.publishedSize <= 0 }
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     // Persistent instances have a separate list with the same name.
     guard event.kind == .push, EmptyListRules.isEmpty(event), !event.service.isNone,
       !event.flags.contains(.persistent),
@@ -62,11 +63,11 @@ struct EmptyListRules: Detector {
 
   var isIdle: Bool { cases.open.isEmpty && waiting.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     for (node, _, one) in cases.open.values where !one.unhealed.isEmpty {
       // The episode ends when all services recover. Only the last few are checked each time.
       let tail = one.unhealed.suffix(EmptyListRules.asked)
-      let left = tail.filter { clusterState.lastDelivered(of: $0, on: node) <= 0 }
+      let left = tail.filter { cluster.services.lastDelivered(of: $0, on: node) <= 0 }
       guard left.count < tail.count else { continue }
       cases.open[node]?.note.unhealed.replaceSubrange(tail.indices, with: left)
       if left.isEmpty, tail.count == one.unhealed.count {
@@ -78,27 +79,27 @@ struct EmptyListRules: Detector {
     waiting.removeFirst(due.count)
     for empty in due {
       isWaiting[ServiceOnNode(service: empty.service, node: empty.node)] = nil
-      judge(empty, clusterState)
+      judge(empty, cluster)
     }
   }
 
-  private mutating func judge(_ empty: EmptyPush, _ clusterState: ClusterState) {
-    let others = clusterState.servers.filter {
-      $0 != empty.node && clusterState.lastDelivered(of: empty.service, on: $0) > 0
-        && !clusterState.isDisconnected($0, at: empty.at + settled)
+  private mutating func judge(_ empty: EmptyPush, _ cluster: ClusterState) {
+    let others = cluster.servers.filter {
+      $0 != empty.node && cluster.services.lastDelivered(of: empty.service, on: $0) > 0
+        && !cluster.coverage.isDisconnected($0, at: empty.at + settled)
     }
-    guard !others.isEmpty, !isStopping(empty, clusterState) else { return }
-    let history = ServiceHistory(linesOf: empty.service, clusterState)
+    guard !others.isEmpty, !isStopping(empty, cluster) else { return }
+    let history = ServiceHistory(linesOf: empty.service, cluster)
     // A node that never had the instance is outvoted by the others; one that removed it may be right.
     let hadNone = !history.hasRemoval(on: empty.node, since: empty.at - settled)
     var agreeing = 0
     for node in others {
       // Nothing came or went there: the publishers it shows were there all the while.
       guard
-        clusterState.coverage.shows(
+        cluster.coverage.shows(
           .namingPush, on: node, from: empty.at - settled, to: empty.at, proof: .start
         ).isYes,
-        clusterState.coverage.shows(
+        cluster.coverage.shows(
           .namingServer, on: node, from: empty.at - settled, to: empty.at, proof: .nodeEnd
         ).isComplete,
         !history.hasChange(on: node, since: empty.at - settled)
@@ -108,27 +109,27 @@ struct EmptyListRules: Detector {
       guard !publishers.isEmpty else { continue }
       agreeing += 1
       // The node that holds the connection knows best.
-      let isHolder = publishers.contains { clusterState.isNative($0, on: node) }
-      guard isHolder || hadNone && agreeing >= 2 && agreeing == clusterState.nodeCount - 1
+      let isHolder = publishers.contains { cluster.clients.isNative($0, on: node) }
+      guard isHolder || hadNone && agreeing >= 2 && agreeing == cluster.nodeCount - 1
       else { continue }
-      let shown = clusterState.lastList(of: empty.service, on: node)
-      record(empty, node, Int64(publishers.count), shown, clusterState)
+      let shown = cluster.services.lastList(of: empty.service, on: node)
+      record(empty, node, Int64(publishers.count), shown, cluster)
       return
     }
   }
 
   /// True if the list was pushed during a shutdown, when a node drops its clients first.
-  private func isStopping(_ empty: EmptyPush, _ clusterState: ClusterState) -> Bool {
-    clusterState.state(of: empty.node).stopping.contains {
+  private func isStopping(_ empty: EmptyPush, _ cluster: ClusterState) -> Bool {
+    cluster.nodes[empty.node].stopping.contains {
       empty.at >= $0.at - Tolerance.sameMoment && empty.at <= $0.at + Tolerance.afterStop
     }
   }
 
   private mutating func record(
     _ empty: EmptyPush, _ holder: NodeID, _ publishers: Int64, _ shown: Citation?,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
-    let isHealed = clusterState.lastDelivered(of: empty.service, on: empty.node) > 0
+    let isHealed = cluster.services.lastDelivered(of: empty.service, on: empty.node) > 0
     if let last = cases.open[empty.node]?.episode.last, empty.at - last > maxGapMs {
       cases.close(empty.node)
     }
@@ -139,7 +140,7 @@ struct EmptyListRules: Detector {
     cases.open.update(empty.node) { entry in
       entry.note.services.insert(empty.service)
       if !isHealed { entry.note.unhealed.append(empty.service) }
-      entry.episode.healedAt = entry.note.unhealed.isEmpty ? clusterState.now : nil
+      entry.episode.healedAt = entry.note.unhealed.isEmpty ? cluster.now : nil
     }
   }
 

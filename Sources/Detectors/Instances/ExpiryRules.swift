@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `instance-expired`, `expired-while-beating` and `mass-expiry`: instances removed for missing heartbeats
@@ -62,12 +63,12 @@ struct ExpiryRules: Detector {
   /// Earlier heartbeats do not count as signs of life.
   private var deregistrations: [InstanceID: Citation] = [:]
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
-    case .clientDisconnect: wakings.recordDisconnect(event, clusterState)
+    case .clientDisconnect: wakings.recordDisconnect(event, cluster)
     case _ where event.instance.isNone: break
     case .deregister: recordDeregistration(event)
-    case .autoDelete: removed(event, clusterState)
+    case .autoDelete: removed(event, cluster)
     case .autoDeleteFailed: withdrawExpiry(event)
     default: break
     }
@@ -97,7 +98,7 @@ struct ExpiryRules: Detector {
     pruneThreshold = max(1_024, 2 * deregistrations.count)
   }
 
-  private mutating func removed(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func removed(_ event: Event, _ cluster: ClusterState) {
     var last: Citation?
     var sent: Citation?
     var failing = 0
@@ -107,7 +108,7 @@ struct ExpiryRules: Detector {
     var isAlive = false
     // An instance can set a timeout that is shorter than the usual one for its health.
     let aliveMs = event.deleteTimeoutMs.flatMap { $0 < NacosTiming.beatTimeout ? $0 : nil } ?? alive
-    clusterState.eachBeat(
+    cluster.heartbeats.eachBeat(
       of: event.instance, from: event.at - ClusterState.beatMemory, to: event.at
     ) {
       node, beat, at in
@@ -121,12 +122,12 @@ struct ExpiryRules: Detector {
     let key = InstanceOnNode(instance: event.instance, node: event.node)
     if let last = lastReported[key], event.at - last < oneRemoval { return }
     lastReported[key] = event.at
-    let silence = last == nil ? clusterState.clocks.silence(event) : nil
-    if wakings.record(event, isAlive: isAlive, clusterState) { return }
+    let silence = last == nil ? cluster.clocks.silence(event) : nil
+    if wakings.record(event, isAlive: isAlive, cluster) { return }
     // Logs that are not written regularly do not show a sleep, but they do not exclude one either.
     if let silence, silence >= IdlePeriods.minDurationMs,
-      clusterState.standalone(event.node) != nil,
-      clusterState.idlePeriods.awake(from: event.at - silence, to: event.at) < alive
+      cluster.nodes[event.node].standalone != nil,
+      cluster.idlePeriods.awake(from: event.at - silence, to: event.at) < alive
     {
       return
     }
@@ -138,8 +139,7 @@ struct ExpiryRules: Detector {
       // Only ephemeral instances expire.
       subject: Finding.Subject(service: event.service, instance: event.instance, persistent: false),
       from: last?.node ?? .none, affected: [event.node], evidence: [Citation(event)],
-      opener: Citation(event),
-      key: clusterState.names.text(clusterState.names.address(event.instance)))
+      opener: Citation(event), key: cluster.names.text(cluster.names.address(event.instance)))
     finding.measured[.lastBeatBeforeMs] = last.map { event.at - $0.at } ?? silence
     if failing > 0 { finding.measured[.failedBeats] = Int64(failing) }
     if let last { finding.evidence.append(last) }
@@ -148,7 +148,7 @@ struct ExpiryRules: Detector {
     } else {
       finding.variant = last != nil ? .main : silence != nil ? .told : .unheard
     }
-    if let silence, isOverdue(event, after: silence, clusterState) {
+    if let silence, isOverdue(event, after: silence, cluster) {
       (finding.variant, finding.severity, finding.verdict) = (.overdue, .warning, .likely)
     }
     // A client that tried to deregister and then stopped beating has left, even if the request failed.
@@ -159,39 +159,35 @@ struct ExpiryRules: Detector {
       finding.evidence.append(goodbye)
     }
     guard isAlive else {
-      let host = clusterState.names.ip(event.instance)
-      waiting.append(
-        PendingExpiry(finding: finding, host: host, address: clusterState.names.text(host)))
+      let host = cluster.names.ip(event.instance)
+      waiting.append(PendingExpiry(finding: finding, host: host, address: cluster.names.text(host)))
       return
     }
     done.append(finding)
-    sweep(event, clusterState)
+    sweep(event, cluster)
   }
 
   /// True if neither the instance's timeout, a time zone nor a new responsible node explains the age of its heartbeat.
   ///
   /// Heartbeats are not copied, so a node that has just taken an instance over knows only an old one.
-  private func isOverdue(_ removal: Event, after silence: Int64, _ clusterState: ClusterState)
-    -> Bool
-  {
+  private func isOverdue(_ removal: Event, after silence: Int64, _ cluster: ClusterState) -> Bool {
     // Some zones are off by a part of an hour.
     let slackMs =
-      clusterState.clocks.knowsZone(of: removal.node)
-      ? NacosTiming.clientExpiry : CivilCalendar.hour
+      cluster.clocks.knowsZone(of: removal.node) ? NacosTiming.clientExpiry : CivilCalendar.hour
     let since = removal.at - Self.takeoverMs
     return silence > (removal.deleteTimeoutMs ?? NacosTiming.beatExpiry) + slackMs
-      && !clusterState.membership.hasChanged(from: since, to: removal.at)
-      && clusterState.state(of: removal.node).runsContinuously(from: since, to: removal.at)
-      && clusterState.runsNormally(removal.node, at: removal.at)
+      && !cluster.membership.hasChanged(from: since, to: removal.at)
+      && cluster.nodes[removal.node].runsContinuously(from: since, to: removal.at)
+      && cluster.runsNormally(removal.node, at: removal.at)
   }
 
   var isIdle: Bool { waiting.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     while let first = waiting.first, second - first.finding.ended > oneHost { settle(first) }
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
+  mutating func finish(_ cluster: ClusterState) {
     while let first = waiting.first { settle(first) }
   }
 
@@ -237,7 +233,7 @@ struct ExpiryRules: Detector {
   }
 
   /// Counts the removal of a live instance towards a mass expiry.
-  private mutating func sweep(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func sweep(_ event: Event, _ cluster: ClusterState) {
     let citation = Citation(event)
     if let sweep = sweeps.open[event.node], sweep.note.instances.contains(event.instance),
       event.at - sweep.episode.last <= maxGapMs
@@ -252,7 +248,7 @@ struct ExpiryRules: Detector {
       return
     }
 
-    let moves = clusterState.membership.changed(from: event.at - Self.takeoverMs, to: event.at)
+    let moves = cluster.membership.changed(from: event.at - Self.takeoverMs, to: event.at)
       .filter { $0.node == event.node }
     sweeps.begin(
       event.node, citation,

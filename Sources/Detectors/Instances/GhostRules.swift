@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `ghost-instance`: an ephemeral instance has stopped sending heartbeats, but no node removes it.
@@ -72,20 +73,19 @@ struct GhostRules: Detector {
   /// It is then set to twice the remaining count, so that pruning stays rare.
   private var pruneThreshold = 4_096
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
     case .clientChange:
-      guard !event.client.isNone,
-        !clusterState.names.isConnection(event.client),
-        !clusterState.names.isPersistent(event.client),
-        let instance = clusterState.names.knownInstance(
-          event.service, clusterState.names.address(event.client))
+      guard !event.client.isNone, !cluster.names.isConnection(event.client),
+        !cluster.names.isPersistent(event.client),
+        let instance = cluster.names.knownInstance(
+          event.service, cluster.names.address(event.client))
       else { return }
       watch(instance, event)
     case .datumAdded:
       watch(event.instance, event)
       // Without peers, only its client can have brought it back.
-      guard !loops.open.isEmpty, clusterState.standalone(event.node) != nil else { return }
+      guard !loops.open.isEmpty, cluster.nodes[event.node].standalone != nil else { return }
       loops.open[InstanceOnNode(instance: event.instance, node: event.node)]?.note.variant =
         .beating
     case .datumRemoved, .unhealthy, .datumUnhealthy, .deregister:
@@ -94,16 +94,15 @@ struct GhostRules: Detector {
       notice(event)
     case .autoDelete:
       notice(event)
-      removed(event, clusterState)
+      removed(event, cluster)
     case .autoDeleteFailed:
       guard event.isOwnClientDead || event.isOwnRequestRefused else { return }
       loops.open[InstanceOnNode(instance: event.instance, node: event.node)]?.note.variant =
         event.isOwnClientDead ? .deadClient : .refused
     case .switchChanged:
-      guard event.status == 200,
-        clusterState.names.text(event.other) == RuleVariant.check.rawValue
+      guard event.status == 200, cluster.names.text(event.other) == RuleVariant.check.rawValue
       else { return }
-      checksAreOff = clusterState.names.text(event.peer) != "true"
+      checksAreOff = cluster.names.text(event.peer) != "true"
     default: break
     }
   }
@@ -123,7 +122,7 @@ struct GhostRules: Detector {
   }
 
   /// Counts an expiry of an instance towards a removal loop.
-  private mutating func removed(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func removed(_ event: Event, _ cluster: ClusterState) {
     guard !event.instance.isNone else { return }
     let key = InstanceOnNode(instance: event.instance, node: event.node)
     if let last = loops.open[key]?.episode.last, event.at - last < oneRound { return }
@@ -134,18 +133,18 @@ struct GhostRules: Detector {
       }
       pruneThreshold = max(4_096, 2 * loops.open.count)
     }
-    let text = clusterState.names.text(clusterState.names.address(event.instance))
+    let text = cluster.names.text(cluster.names.address(event.instance))
     loops.begin(key, Citation(event), RemovalLoop(service: event.service, text: text))
   }
 
   var isIdle: Bool { watches.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     guard !watches.isEmpty, second >= nextPoll else { return }
     nextPoll = second + Self.pollMs
     var at = 0
     while at < watches.count {
-      if watches[at].due > second || checkInstance(at, second, clusterState) {
+      if watches[at].due > second || checkInstance(at, second, cluster) {
         at += 1
       } else {
         stopWatching(at)
@@ -162,14 +161,13 @@ struct GhostRules: Detector {
   }
 
   /// Checks one watched instance; returns false if it no longer needs watching.
-  private mutating func checkInstance(_ at: Int, _ second: Instant, _ clusterState: ClusterState)
-    -> Bool
+  private mutating func checkInstance(_ at: Int, _ second: Instant, _ cluster: ClusterState) -> Bool
   {
     watches[at].due = second + GhostRules.checkIntervalMs
     let instance = watches[at].instance
     var last = watches[at].beat
     let since = second - ClusterState.beatMemory
-    clusterState.eachBeat(of: instance, from: since, to: second, onlyLast: true) {
+    cluster.heartbeats.eachBeat(of: instance, from: since, to: second, onlyLast: true) {
       node, beat, moment in
       last.keepLater(beat, of: node, at: moment)
     }
@@ -177,7 +175,7 @@ struct GhostRules: Detector {
     watches[at].beat = last
     // Look up the holders last, because that replays the whole service.
     guard watches[at].ghost == nil else {
-      guard isNew || holders(instance, clusterState).isEmpty else { return true }
+      guard isNew || holders(instance, cluster).isEmpty else { return true }
       done.append(finding(watches[at], until: second, healed: true))
       return false
     }
@@ -185,38 +183,37 @@ struct GhostRules: Detector {
     guard !isNew, second - last.at >= silent else { return true }
     // If a server noticed the silence, a check task exists; its outcome is handled separately.
     let isNoticed = watches[at].noticed.map { $0 >= last.at - Tolerance.sameMoment } ?? false
-    guard !isNoticed, isCovered(from: last.at, to: second, clusterState) else {
+    guard !isNoticed, isCovered(from: last.at, to: second, cluster) else {
       return second - last.at < GhostRules.patience
     }
-    let nodes = holders(instance, clusterState)
+    let nodes = holders(instance, cluster)
     guard !nodes.isEmpty else { return false }
-    let service = clusterState.names.service(instance)
-    let list = nodes.lazy.compactMap { clusterState.lastList(of: service, on: $0) }.first
+    let service = cluster.names.service(instance)
+    let list = nodes.lazy.compactMap { cluster.services.lastList(of: service, on: $0) }.first
     watches[at].ghost = GhostInstance(
-      nodes: nodes, list: list, text: clusterState.names.text(clusterState.names.address(instance)))
+      nodes: nodes, list: list, text: cluster.names.text(cluster.names.address(instance)))
     return true
   }
 
   /// The nodes that still hold the instance, according to their logs.
-  private func holders(_ instance: InstanceID, _ clusterState: ClusterState) -> [NodeID] {
-    ServiceHistory(linesOf: clusterState.names.service(instance), clusterState).httpHolders(
-      of: instance)
+  private func holders(_ instance: InstanceID, _ cluster: ClusterState) -> [NodeID] {
+    ServiceHistory(linesOf: cluster.names.service(instance), cluster).httpHolders(of: instance)
   }
 
   /// True if the logs of all members cover the period, with no stop, start or membership change.
   ///
   /// Any heartbeat or removal would then have been seen.
-  private func isCovered(from: Instant, to: Instant, _ clusterState: ClusterState) -> Bool {
-    guard !checksAreOff, clusterState.nodeCount > 0, clusterState.unreadMemberCount(at: from) == 0,
-      !clusterState.membership.hasChanged(from: from - Self.stableMs, to: to)
+  private func isCovered(from: Instant, to: Instant, _ cluster: ClusterState) -> Bool {
+    guard !checksAreOff, cluster.nodeCount > 0, cluster.coverage.unreadMemberCount(at: from) == 0,
+      !cluster.membership.hasChanged(from: from - Self.stableMs, to: to)
     else { return false }
-    return clusterState.servers.allSatisfy { node in
-      if let left = clusterState.departure(of: node), left < from { return true }
-      let coverage = clusterState.coverage
+    return cluster.servers.allSatisfy { node in
+      if let left = cluster.membership.departure(of: node), left < from { return true }
+      let coverage = cluster.coverage
       return coverage.shows(.access, on: node, from: from, to: to - Self.accessMarginMs).isComplete
         && coverage.shows(.namingServer, on: node, from: from, to: from + Self.removalDueMs)
           .isComplete
-        && clusterState.state(of: node).runsContinuously(from: from - Self.stableMs, to: to)
+        && cluster.nodes[node].runsContinuously(from: from - Self.stableMs, to: to)
     }
   }
 

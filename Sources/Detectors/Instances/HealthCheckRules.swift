@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `health-check-failing`: a persistent instance fails its health checks and is not removed (docs/contributing/nacos.md,
@@ -36,10 +37,10 @@ struct HealthCheckRules: Detector {
   /// Findings for unhealthy instances that still await removal when the logs end.
   private var lastSilent: [Finding] = []
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    if event.kind == .unhealthy || !silent.isEmpty { followHeartbeats(event, clusterState) }
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    if event.kind == .unhealthy || !silent.isEmpty { followHeartbeats(event, cluster) }
     guard event.isFailedCheck || !failing.isEmpty, !event.service.isNone else { return }
-    let names = clusterState.names
+    let names = cluster.names
     let isPersistentClient = !event.client.isNone && names.isPersistent(event.client)
     guard isPersistentClient || !event.instance.isNone else { return }
     let address = isPersistentClient ? names.address(event.client) : names.address(event.instance)
@@ -69,17 +70,17 @@ struct HealthCheckRules: Detector {
     if failing[address]?.isEmpty == true { failing[address] = nil }
   }
 
-  private mutating func followHeartbeats(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func followHeartbeats(_ event: Event, _ cluster: ClusterState) {
     guard !event.instance.isNone else { return }
-    let address = clusterState.names.address(event.instance)
+    let address = cluster.names.address(event.instance)
     switch event.kind {
     case .unhealthy where !event.isFailedCheck:
-      guard clusterState.standalone(event.node) != nil else { return }
+      guard cluster.nodes[event.node].standalone != nil else { return }
       silent[address] = Finding(
         .healthCheckFailing, .warning, .proved, LogEpisode(Citation(event)), at: event.at,
         subject: Finding.Subject(
           service: event.service, instance: event.instance, persistent: false),
-        affected: [event.node], key: clusterState.names.text(address), variant: .silent)
+        affected: [event.node], key: cluster.names.text(address), variant: .silent)
     case .healthy, .autoDelete, .unlisted, .datumRemoved: silent[address] = nil
     default: break
     }
@@ -87,26 +88,24 @@ struct HealthCheckRules: Detector {
 
   var isIdle: Bool { failing.isEmpty && silent.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     guard second.milliseconds % Self.pollMs == 0 else { return }
-    measure(until: second, clusterState)
+    measure(until: second, cluster)
     silent.forget { second - $0.began > Tolerance.longestStart }
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
-    measure(until: clusterState.closing, clusterState)
-    lastSilent = silent.values.filter {
-      (0...Self.removing).contains(clusterState.closing - $0.began)
-    }
+  mutating func finish(_ cluster: ClusterState) {
+    measure(until: cluster.closing, cluster)
+    lastSilent = silent.values.filter { (0...Self.removing).contains(cluster.closing - $0.began) }
   }
 
-  private mutating func measure(until end: Instant, _ clusterState: ClusterState) {
+  private mutating func measure(until end: Instant, _ cluster: ClusterState) {
     for (address, services) in failing {
       for (service, one) in services {
-        let born = clusterState.state(of: one.episode.latest.node).processStart
+        let born = cluster.nodes[one.episode.latest.node].processStart
         failing[address]?[service]?.lasted =
           one.episode.last + Tolerance.longestStart < born
-          ? nil : max(0, clusterState.idlePeriods.awake(from: one.episode.began, to: end))
+          ? nil : max(0, cluster.idlePeriods.awake(from: one.episode.began, to: end))
       }
     }
   }

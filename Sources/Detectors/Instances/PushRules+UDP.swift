@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 extension PushRules {
@@ -31,32 +32,31 @@ extension PushRules {
     private static let lately = OwnDuration.hours(1)
 
     mutating func failed(
-      _ event: Event, maxGapMs apart: Int64, lasting: Int64, _ clusterState: ClusterState
+      _ event: Event, maxGapMs apart: Int64, lasting: Int64, _ cluster: ClusterState
     ) {
-      let address = clusterState.names.text(event.name).split(separator: ",")
+      let address = cluster.names.text(event.name).split(separator: ",")
       let answer = address.dropFirst().first.flatMap { UInt16($0) }.flatMap { latePorts[$0] }
       if let answer, event.at - answer <= lasting { return }
       let text = String(address.first ?? "")
-      let target = PushTarget(node: event.node, name: clusterState.names.name(text))
-      let hasAnswered =
-        answers[target].map { $0 >= clusterState.state(of: event.node).processStart } == true
+      let target = PushTarget(node: event.node, name: cluster.names.name(text))
+      let hasAnswered = answers[target].map { $0 >= cluster.nodes[event.node].processStart } == true
       hosts.extend(
         target, Citation(event), maxGapMs: apart,
         or: SubscriberHost(text: text, hasAnswered: hasAnswered))
       guard var host = hosts.open[target]?.note else { return }
       if let known = host.subscribers.first(where: { $0.name == event.name }) {
         host.isAlive =
-          host.isAlive || clusterState.idlePeriods.awake(from: known.since, to: event.at) >= lasting
+          host.isAlive || cluster.idlePeriods.awake(from: known.since, to: event.at) >= lasting
       } else {
         host.subscribers = host.subscribers.suffix(Self.subscribers - 1) + [(event.name, event.at)]
       }
       hosts.open[target]?.note = host
     }
 
-    mutating func answered(_ event: Event, _ clusterState: ClusterState) {
+    mutating func answered(_ event: Event, _ cluster: ClusterState) {
       guard !event.name.isNone else {
         let port =
-          event.peer.isNone ? nil : clusterState.names.text(event.peer).split(separator: ":").last
+          event.peer.isNone ? nil : cluster.names.text(event.peer).split(separator: ":").last
         if let port = port.flatMap({ UInt16($0) }) { latePorts[port] = event.at }
         return
       }
@@ -69,10 +69,10 @@ extension PushRules {
     var hasFailures: Bool { !hosts.open.isEmpty }
 
     /// Treats a successful push as an answer, since 2.x does not log answers.
-    mutating func succeeded(_ event: Event, _ clusterState: ClusterState) {
+    mutating func succeeded(_ event: Event, _ cluster: ClusterState) {
       guard !hosts.open.isEmpty, hosts.open[PushTarget(node: event.node, name: event.name)] != nil
       else { return }
-      answered(event, clusterState)
+      answered(event, cluster)
     }
 
     mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `push-failed` and `push-slow`: subscribers were notified of a change late or not at all.
@@ -63,20 +64,20 @@ struct PushRules: Detector {
   private var overUDP = UDPPushTracker()
   private var delays = EpisodeTracker<NodeID, SlowPushes>("slow-pushes")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
-    case .pushFailed: failed(event, clusterState)
-    case .clientDisconnect: disconnected(event, clusterState)
+    case .pushFailed: failed(event, cluster)
+    case .clientDisconnect: disconnected(event, cluster)
     case .listPolled:
       guard !failures.open.isEmpty else { return }
-      for node in clusterState.servers {
+      for node in cluster.servers {
         failures.open[PushTarget(node: node, name: event.name)]?.note.polledAt = event.at
       }
-    case .pushAnswered: overUDP.answered(event, clusterState)
+    case .pushAnswered: overUDP.answered(event, cluster)
     case .push:
       if event.pushDelay >= slow, !event.flags.contains(.forSubscriber) { late(event) }
       if !failures.open.isEmpty || !unreached.isEmpty { succeeded(event) }
-      overUDP.succeeded(event, clusterState)
+      overUDP.succeeded(event, cluster)
     default: break
     }
   }
@@ -87,12 +88,10 @@ struct PushRules: Detector {
     return failures.open.isEmpty && unreached.isEmpty && !overUDP.hasFailures
   }
 
-  private mutating func failed(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.name.isNone, clusterState.runsNormally(event.node, at: event.at) else {
-      return
-    }
+  private mutating func failed(_ event: Event, _ cluster: ClusterState) {
+    guard !event.name.isNone, cluster.runsNormally(event.node, at: event.at) else { return }
     guard !event.service.isNone else {
-      return overUDP.failed(event, maxGapMs: maxUDPGapMs, lasting: minUDPDurationMs, clusterState)
+      return overUDP.failed(event, maxGapMs: maxUDPGapMs, lasting: minUDPDurationMs, cluster)
     }
     let target = PushTarget(node: event.node, name: event.name)
     let hasLeft = disconnects[target].map { $0 >= event.at - event.pushDuration } == true
@@ -105,13 +104,13 @@ struct PushRules: Detector {
     guard !hasLeft else { return }
     failures.begin(
       target, Citation(event),
-      FailedPushes(services: [event.service], text: clusterState.names.text(event.name)))
+      FailedPushes(services: [event.service], text: cluster.names.text(event.name)))
   }
 
   /// Ends the failures of the host; they resume with the next one if the connection was that of another subscriber.
-  private mutating func disconnected(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.client.isNone, clusterState.names.isConnection(event.client) else { return }
-    let target = PushTarget(node: event.node, name: clusterState.names.ip(event.client))
+  private mutating func disconnected(_ event: Event, _ cluster: ClusterState) {
+    guard !event.client.isNone, cluster.names.isConnection(event.client) else { return }
+    let target = PushTarget(node: event.node, name: cluster.names.ip(event.client))
     disconnects[target] = event.at
     if unreached.removeValue(forKey: target) != nil { ends[target] = event.at }
   }
@@ -142,7 +141,7 @@ struct PushRules: Detector {
 
   var isIdle: Bool { failures.open.isEmpty && disconnects.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
     guard second.milliseconds % Self.disconnectMemoryMs == 0 else { return }
     disconnects.forget { second - $0 > Self.disconnectMemoryMs }
@@ -199,7 +198,7 @@ struct PushRules: Detector {
       finding.subject.service = only
     }
     // The subscriber has gone or gets other lists, and the failed push is no longer retried.
-    if ends[target] ?? .distantPast >= episode.last { finding.healed = true }
+    if ends[target].happened(since: episode.last) { finding.healed = true }
     // Without a successful push the outcome is unknown: the connection is gone or nothing more was pushed.
     if finding.healed == false, now - episode.last > PushRules.givenUp { finding.healed = nil }
     return finding

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `requests-refused`: a client's heartbeats or registrations get 401 or 403 or use a missing API, or all of
@@ -29,18 +30,16 @@ struct RefusalRules: Detector {
   /// Registrations and heartbeats that failed with a server error, until one succeeds.
   private var failures = EpisodeTracker<CallerKey, RefusedRequest>("failed-registrations")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     guard event.kind == .beatRefused || event.kind == .register else { return }
     let key = CallerKey(
       instance: event.instance, remote: event.instance.isNone ? event.name : .none)
     var refused: RefusedRequest {
       RefusedRequest(
-        service: event.service, status: event.status,
-        variant: Self.variant(of: event, clusterState),
-        began: event.at - Int64(event.took),
-        remote: clusterState.names.text(event.name),
-        text: event.instance.isNone
-          ? "" : clusterState.names.text(clusterState.names.address(event.instance)))
+        service: event.service, status: event.status, variant: Self.variant(of: event, cluster),
+        began: event.at - Int64(event.took), remote: cluster.names.text(event.name),
+        text: event.instance.isNone ? "" : cluster.names.text(cluster.names.address(event.instance))
+      )
     }
     switch event.status {
     case 200 where !event.flags.contains(.late):
@@ -52,7 +51,7 @@ struct RefusalRules: Detector {
       }
       refusals.begin(key, Citation(event), refused)
     // The client asks the next node when one starts or stops.
-    case 500... where clusterState.runsNormally(event.node, at: event.at):
+    case 500... where cluster.runsNormally(event.node, at: event.at):
       guard !event.flags.contains(.forwarded) else { return }
       failures.extend(key, Citation(event), or: refused)
     default: break
@@ -66,28 +65,28 @@ struct RefusalRules: Detector {
     VersionFact.isGone(event.status) && !event.flags.contains(.v3)
   }
 
-  private static func variant(of event: Event, _ clusterState: ClusterState) -> RuleVariant {
+  private static func variant(of event: Event, _ cluster: ClusterState) -> RuleVariant {
     if usesMissingAPI(event) {
       if event.status == VersionFact.operatorAPIsOff.status { return .gone }
-      return clusterState.version(of: event.node)?.has(.legacyAPIsGone) == true ? .legacy : .missing
+      return cluster.version(of: event.node)?.has(.legacyAPIsGone) == true ? .legacy : .missing
     }
-    if event.kind == .beatRefused, event.status >= 500 { return .unavailable }
-    return event.status >= 500 ? .failed : event.instance.isNone ? .unnamed : .main
+    if event.kind == .beatRefused, event.isServerError { return .unavailable }
+    return event.isServerError ? .failed : event.instance.isNone ? .unnamed : .main
   }
 
   var isIdle: Bool { refusals.open.isEmpty && failures.open.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     // Accepted heartbeats are not events, so poll for them.
     guard second.milliseconds % NacosTiming.beatInterval == 0 else { return }
     func accepted(_ key: CallerKey, behind episode: LogEpisode) -> Citation? {
       guard !key.instance.isNone else { return nil }
       var first: Citation?
-      clusterState.eachBeat(
+      cluster.heartbeats.eachBeat(
         of: key.instance, from: episode.last + NacosTiming.accessLogResolution, to: second
       ) {
         node, beat, at in
-        guard beat.status == 200, at < first?.at ?? .distantFuture else { return }
+        guard beat.status == 200, !first.happened(by: at) else { return }
         first = Citation(beat, of: node, at: at)
       }
       return first

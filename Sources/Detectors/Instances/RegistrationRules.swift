@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `write-not-forwarded` for registrations: a v2/v3 HTTP registration on a node that does not own the instance
@@ -17,21 +18,21 @@ struct RegistrationRules: Detector {
   /// The nodes that were seen to forward a registration.
   private var forwarding: Set<NodeID> = []
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    if event.kind == .healthyListChanged { return healOwned(event, clusterState) }
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    if event.kind == .healthyListChanged { return healOwned(event, cluster) }
     guard event.kind == .register, event.status == 200, !event.instance.isNone,
       event.flags.contains(.v2) || event.flags.contains(.v3), !event.flags.contains(.persistent)
     else { return }
     guard !event.flags.contains(.forwarded) else {
-      recordForwardedCopy(event, clusterState)
+      recordForwardedCopy(event, cluster)
       return
     }
     guard !forwarding.contains(event.node),
-      clusterState.version(of: event.node)?.has(.writesForwarded) != true
+      cluster.version(of: event.node)?.has(.writesForwarded) != true
     else { return }
     let key = InstanceOnNode(instance: event.instance, node: event.node)
-    let tag = clusterState.names.text(clusterState.names.address(event.instance))
-    guard let node = Self.owner(of: tag, seenBy: event.node, clusterState), node != event.node
+    let tag = cluster.names.text(cluster.names.address(event.instance))
+    guard let node = cluster.requests.owner(ofTag: tag, seenBy: event.node), node != event.node
     else { return }
     if var known = done[key] {
       known.measured[.count, default: 1] += 1
@@ -43,25 +44,18 @@ struct RegistrationRules: Detector {
       rule: .writeNotForwarded, severity: .warning, verdict: .likely,
       began: event.at - Int64(event.took), ended: event.at,
       subject: Finding.Subject(service: event.service, instance: event.instance),
-      operated: event.node, owner: node,
-      affected: clusterState.servers.filter { $0 != event.node },
+      operated: event.node, owner: node, affected: cluster.servers.filter { $0 != event.node },
       measured: [.count: 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
       variant: .register)
-  }
-
-  private static func owner(of tag: String, seenBy node: NodeID, _ clusterState: ClusterState)
-    -> NodeID?
-  {
-    clusterState.membership.owner(of: tag, seenBy: node).flatMap { clusterState.node(of: $0) }
   }
 
   /// Heals the registrations that a new member list has made the node responsible for, since it now syncs them.
   ///
   /// A client that sends its writes to the usual owner misses the owner for as long as some member is away.
-  private mutating func healOwned(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func healOwned(_ event: Event, _ cluster: ClusterState) {
     for (key, finding) in done
     where key.node == event.node && finding.healed != true
-      && Self.owner(of: finding.key, seenBy: key.node, clusterState) == key.node
+      && cluster.requests.owner(ofTag: finding.key, seenBy: key.node) == key.node
     {
       done[key]?.healed = true
       done[key]?.ended = max(event.at, finding.ended)
@@ -70,10 +64,9 @@ struct RegistrationRules: Detector {
   }
 
   /// Records that a node forwards registrations and withdraws its findings, since it then forwards all of them.
-  private mutating func recordForwardedCopy(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func recordForwardedCopy(_ event: Event, _ cluster: ClusterState) {
     let sender = event.peer.isNone ? event.name : event.peer
-    guard let node = clusterState.node(of: sender), node != event.node,
-      forwarding.insert(node).inserted
+    guard let node = cluster.node(of: sender), node != event.node, forwarding.insert(node).inserted
     else { return }
     done = done.filter { $0.key.node != node }
     healed.removeAll { $0.operated == node }
@@ -82,16 +75,16 @@ struct RegistrationRules: Detector {
   var isIdle: Bool { done.isEmpty }
 
   /// Ends the findings on which the nodes agree again, as they do once the instance's node becomes responsible for it.
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     guard !done.isEmpty, second >= nextPoll else { return }
     nextPoll = second + Self.pollMs
     for (key, var finding) in done where second - finding.ended > Tolerance.usualSync {
       let (client, service) = (finding.key + "#true", finding.subject.service)
-      let id = clusterState.names.client(client)
-      let holders = clusterState.servers.count { clusterState.publishes(id, service, on: $0) }
+      let id = cluster.names.client(client)
+      let holders = cluster.servers.count { cluster.clients.publishes(id, service, on: $0) }
       // Without naming-server.log no node is seen to hold it.
-      guard clusterState.hasPublished(id, on: key.node),
-        holders == 0 || holders == clusterState.nodeCount && holders > 1
+      guard cluster.clients.hasPublished(id, on: key.node),
+        holders == 0 || holders == cluster.nodeCount && holders > 1
       else { continue }
       (finding.healed, finding.ended) = (true, second)
       healed.append(finding)

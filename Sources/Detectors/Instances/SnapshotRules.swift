@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `lost-in-restart`: a starting node loads a peer's stale copy of its own client and drops the services that
@@ -14,19 +15,19 @@ struct SnapshotRules: EpisodeDetector {
   /// Lost registrations, each with its client id and service name as text.
   var episodes = EpisodeTracker<RegistrationKey, String>("overwritten-clients")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard event.kind == .clientRemove, clusterState.isOverwritten(event) else { return }
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    guard event.kind == .clientRemove, cluster.clients.isOverwritten(event) else { return }
     episodes.begin(
       RegistrationKey(node: event.node, client: event.client, service: event.service),
       Citation(event),
-      clusterState.names.text(event.client) + " " + clusterState.names.serviceName(event.service))
+      cluster.names.text(event.client) + " " + cluster.names.serviceName(event.service))
   }
 
   /// Ends a loss when the client registers again or disconnects, since it registers everything on a new connection.
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     for key in episodes.open.keys
-    where clusterState.publishes(key.client, key.service, on: key.node)
-      || !clusterState.isNative(key.client, on: key.node)
+    where cluster.clients.publishes(key.client, key.service, on: key.node)
+      || !cluster.clients.isNative(key.client, on: key.node)
     {
       episodes.open[key]?.episode.healedAt = second
       episodes.close(key)

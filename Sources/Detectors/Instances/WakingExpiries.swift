@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Collects the instances that a node removes because its machine slept.
@@ -23,30 +24,30 @@ struct WakingExpiries: Sendable {
   private var wakings: [Waking] = []
 
   /// Records an expiry and returns true if a sleep explains it.
-  mutating func record(_ expiry: Event, isAlive: Bool, _ clusterState: ClusterState) -> Bool {
-    guard let sleep = Self.sleep(before: expiry, clusterState) else { return false }
+  mutating func record(_ expiry: Event, isAlive: Bool, _ cluster: ClusterState) -> Bool {
+    guard let sleep = Self.sleep(before: expiry, cluster) else { return false }
     let subject = Finding.Subject(
       service: expiry.service, instance: expiry.instance, persistent: false)
-    record(expiry, of: subject, after: sleep, isAlive: isAlive, clusterState)
+    record(expiry, of: subject, after: sleep, isAlive: isAlive, cluster)
     return true
   }
 
   /// Records the instances that a gRPC connection takes with it, if a sleep explains its end.
-  mutating func recordDisconnect(_ end: Event, _ clusterState: ClusterState) {
-    guard clusterState.sleep(before: end.at) != nil, clusterState.names.isConnection(end.client),
-      let sleep = Self.sleep(before: end, clusterState)
+  mutating func recordDisconnect(_ end: Event, _ cluster: ClusterState) {
+    guard cluster.sleep(before: end.at) != nil, cluster.names.isConnection(end.client),
+      let sleep = Self.sleep(before: end, cluster)
     else { return }
-    let departures = clusterState.recent.departures
+    let departures = cluster.recent.departures
     for number in (departures.first..<departures.end).reversed() {
       guard departures[number].citation == Citation(end) else { break }
       let subject = Finding.Subject(service: departures[number].service, client: end.client)
-      record(end, of: subject, after: sleep, isAlive: false, clusterState)
+      record(end, of: subject, after: sleep, isAlive: false, cluster)
     }
   }
 
   private mutating func record(
     _ removal: Event, of subject: Finding.Subject, after sleep: Range<Instant>, isAlive: Bool,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
     let index = wakings.lastIndex { $0.node == removal.node && $0.sleep == sleep } ?? wakings.count
     if index == wakings.count { wakings.append(Waking(node: removal.node, sleep: sleep)) }
@@ -55,22 +56,21 @@ struct WakingExpiries: Sendable {
       wakings[index].removals.append(line)
     }
     wakings[index].subjects.insert(subject)
-    wakings[index].services.insert(clusterState.names.serviceName(subject.service))
+    wakings[index].services.insert(cluster.names.serviceName(subject.service))
     if isAlive { wakings[index].hitsRunning = true }
   }
 
   /// The time just before a removal in which no server ran, although none was restarted.
-  private static func sleep(before removal: Event, _ clusterState: ClusterState) -> Range<Instant>?
-  {
-    let state = clusterState.state(of: removal.node)
-    let common = clusterState.sleep(before: removal.at)
+  private static func sleep(before removal: Event, _ cluster: ClusterState) -> Range<Instant>? {
+    let state = cluster.nodes[removal.node]
+    let common = cluster.sleep(before: removal.at)
     guard let sleep = common ?? overdueCheck(before: removal, state),
       state.runsContinuously(from: sleep.lowerBound, to: removal.at)
     else { return nil }
-    guard clusterState.showsCluster else { return sleep }
+    guard cluster.showsCluster else { return sleep }
     // In a cluster, a shorter standstill of all nodes is a fault of their host, and one of some nodes is a pause.
     let isOfAll =
-      clusterState.nodeCount > 1 && clusterState.unreadMemberCount(at: removal.at) == 0
+      cluster.nodeCount > 1 && cluster.coverage.unreadMemberCount(at: removal.at) == 0
       && common != nil
     return isOfAll && sleep.upperBound - sleep.lowerBound > NodeProblemFinder.plannedMs
       ? sleep : nil

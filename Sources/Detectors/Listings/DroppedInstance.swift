@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// An instance that a fault cut off, and that the nodes dropped.

@@ -1,32 +1,33 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // Compares what each node listed with what the instance should have been.
 extension InstanceRecord {
   /// `deliveries` has those of the requests that differ from their results, by id.
   func wrongListings(_ deliveries: [Int: [Delivery]], _ history: ClusterHistory) -> [WrongListing] {
-    tracks.indices.flatMap { index in
-      differences(on: index, history).compactMap {
-        row(of: $0.kind, $0.period, on: index, deliveries, history)
+    tracks.servers.flatMap { node in
+      differences(on: node, history).compactMap {
+        row(of: $0.kind, $0.period, on: node, deliveries, history)
       }
     }
   }
 
-  private func difference(at time: Instant, on index: Int) -> WrongListing.Kind? {
+  private func difference(at time: Instant, on node: NodeID) -> WrongListing.Kind? {
     let stage = stages[time]
     guard let shouldBeListed = stage.kind.shouldBeListed else { return nil }
-    let step = tracks[index].step(at: time)
+    let step = tracks[node].step(at: time)
     guard shouldBeListed else { return step.state.isListed == true ? .stale : nil }
     // Nobody should list an instance that a request outside the logs took offline.
-    if stage.kind != .online, step.state != .online, mayBeOffline(at: time, missingOn: index) {
+    if stage.kind != .online, step.state != .online, mayBeOffline(at: time, missingOn: node) {
       return nil
     }
     switch step.state {
     case .unhealthy: return .missing
     // A replay also says so of the time before its first line.
     case .gone:
-      return life?.holdings[index][time + Tolerance.listRebuild].state == .absent
-        || life?.holdings[index][time].state == .absent ? .missing : nil
+      return life?.holdings[node][time + Tolerance.listRebuild].state == .absent
+        || life?.holdings[node][time].state == .absent ? .missing : nil
     // An offline that no line shows is no fault.
     case .offline: return stage.kind == .online && step.isBehind ? .missing : nil
     case .online, .hidden, .unknown: return nil
@@ -34,12 +35,12 @@ extension InstanceRecord {
   }
 
   /// True if another node holds the instance and leaves it out of its list, or this one last held it as offline.
-  private func mayBeOffline(at time: Instant, missingOn index: Int) -> Bool {
-    let lastHeld = life?.holdings[index].all.last { $0.from <= time && $0.value.state == .held }
+  private func mayBeOffline(at time: Instant, missingOn node: NodeID) -> Bool {
+    let lastHeld = life?.holdings[node].all.last { $0.from <= time && $0.value.state == .held }
     if lastHeld?.value.isEnabled == false { return true }
-    return tracks.indices.contains { other in
+    return tracks.servers.contains { other in
       let state = tracks[other].step(at: time).state
-      return other != index && life?.holdings[other][time].state == .held
+      return other != node && life?.holdings[other][time].state == .held
         && (state == .offline || state == .hidden)
     }
   }
@@ -47,48 +48,50 @@ extension InstanceRecord {
   /// True if a 1.x node may have taken the instance offline while it was cut off, so that its peers cannot show it.
   ///
   /// Only a datum in its own naming-server.log has that state.
-  private func mayBeOfflineAlone(at time: Instant, on index: Int, _ history: ClusterHistory) -> Bool
+  private func mayBeOfflineAlone(at time: Instant, on node: NodeID, _ history: ClusterHistory)
+    -> Bool
   {
-    let node = history.nodes[index].node
-    let state = history.cluster.state(of: node)
+    let state = history.cluster.nodes[node]
     let mayBeV1 = state.isV1(at: time) || !state.hasV2Core
     guard mayBeV1, stages[time].kind != .online else { return false }
-    let lastHeld = life?.holdings[index].all.last { $0.from <= time && $0.value.state == .held }?
+    let lastHeld = life?.holdings[node].all.last { $0.from <= time && $0.value.state == .held }?
       .value
     if lastHeld?.isEnabled == true, lastHeld?.line?.log == .namingServer { return false }
     return history.problems.borrowed.contains { cut in
       cut.blocksSync && cut.nodes.contains(node) && cut.lasts(at: time)
         && !history.lives.knowledge.hasAllLines(
-          on: index, from: cut.began - cut.tolerance.detection, through: time)
+          on: node, from: cut.began - cut.tolerance.detection, through: time)
     }
   }
 
   /// True if the logs prove that a node lacked a change when it was due, or else just before `end`.
-  func isProved(lackOf change: Change, until end: Instant, on index: Int, _ history: ClusterHistory)
+  func isProved(
+    lackOf change: Change, until end: Instant, on node: NodeID, _ history: ClusterHistory
+  )
     -> Bool
   {
     let from = change.made.upperBound
     if change.kind.hides {
-      return isProved(.stale, from: from, by: .removalNotReceived, on: index, history)
+      return isProved(.stale, from: from, by: .removalNotReceived, on: node, history)
     }
     let due = from + Tolerance.usualSync
-    let known = tracks[index].step(at: due).state == .unknown ? end - 1 : due
-    let isServing = tracks[index].step(at: known).state != .unknown
-    if change.kind == .registration, isServing, difference(at: known, on: index) == nil {
+    let known = tracks[node].step(at: due).state == .unknown ? end - 1 : due
+    let isServing = tracks[node].step(at: known).state != .unknown
+    if change.kind == .registration, isServing, difference(at: known, on: node) == nil {
       return false
     }
-    return isProved(.missing, from: from, by: .registrationNotReceived, on: index, history)
+    return isProved(.missing, from: from, by: .registrationNotReceived, on: node, history)
   }
 
   /// False if lost or unread lines may explain a difference that begins at `from`.
   private func isProved(
-    _ kind: WrongListing.Kind, from: Instant, by mechanism: WrongListing.Mechanism, on index: Int,
+    _ kind: WrongListing.Kind, from: Instant, by mechanism: WrongListing.Mechanism, on node: NodeID,
     _ history: ClusterHistory
   ) -> Bool {
-    let isV1 = history.cluster.state(of: history.nodes[index].node).isV1(at: from)
+    let isV1 = history.cluster.nodes[node].isV1(at: from)
     let settled = from + Tolerance(isV1: isV1).lag
     guard kind == .missing else {
-      return isShown(staleAt: settled, on: index, history)
+      return isShown(staleAt: settled, on: node, history)
         && !mayBeWanted(at: from, mechanism, history)
     }
     // Without a file, only a fault shows that a registration failed to spread.
@@ -97,11 +100,11 @@ extension InstanceRecord {
   }
 
   /// True if a node's list can be trusted at `time`: a line shows the instance, or none is lost since the removal.
-  private func isShown(staleAt time: Instant, on index: Int, _ history: ClusterHistory) -> Bool {
+  private func isShown(staleAt time: Instant, on node: NodeID, _ history: ClusterHistory) -> Bool {
     // The size of a list identifies no instance while the lines about the others are lost.
-    let lists = tracks[index].step(at: time).evidence.filter { $0.log == .namingPush }
+    let lists = tracks[node].step(at: time).evidence.filter { $0.log == .namingPush }
     let end = lists.map(\.at).reduce(time, max)
-    if lists.isEmpty, life?.holdings[index][time].state == .held { return true }
+    if lists.isEmpty, life?.holdings[node][time].state == .held { return true }
     // A node that is back from a fault logs changes that its peers made during it.
     let stage = stages[time]
     let fault = history.problems.borrowed.last {
@@ -109,7 +112,7 @@ extension InstanceRecord {
         && (0...Tolerance.recovery).contains(stage.since - $0.ended)
     }
     let changedFrom = fault.map { $0.began - $0.tolerance.detection } ?? min(stage.since, time)
-    return history.lives.knowledge.hasAllLines(on: index, from: changedFrom, through: end)
+    return history.lives.knowledge.hasAllLines(on: node, from: changedFrom, through: end)
   }
 
   /// True if the instance may have been put online, or registered again, without a line that shows it.
@@ -136,24 +139,24 @@ extension InstanceRecord {
     let due = time + Tolerance(isV1: true).lag
     return !zip(cluster.servers, tracks).contains { node, track in
       let log: LogKind =
-        isOffline && !cluster.state(of: node).isV1(at: time) ? .namingPush : .namingServer
+        isOffline && !cluster.nodes[node].isV1(at: time) ? .namingPush : .namingServer
       let step = track.step(at: due)
       return step.state.isListed == false && step.certainty == .logged
         && cluster.coverage.shows(log, on: node, at: time, proof: .start).isComplete
     }
   }
 
-  private func differences(on index: Int, _ history: ClusterHistory) -> [(
+  private func differences(on node: NodeID, _ history: ClusterHistory) -> [(
     kind: WrongListing.Kind, period: Range<Instant>
   )] {
     let changes =
-      stages.all.map(\.from) + tracks[index].steps.map(\.from)
-      + (life?.holdings[index].all.map(\.from) ?? [])
-    let begin = max(history.begins[index], history.horizon)
+      stages.all.map(\.from) + tracks[node].steps.map(\.from)
+      + (life?.holdings[node].all.map(\.from) ?? [])
+    let begin = max(history.begins[node], history.horizon)
     let times = changes.map { max($0, begin) }.filter { $0 < history.moment }.sorted()
     var found: [(kind: WrongListing.Kind, period: Range<Instant>)] = []
     for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) {
-      guard from < to, let kind = difference(at: from, on: index) else { continue }
+      guard from < to, let kind = difference(at: from, on: node) else { continue }
       // What is right for less than a list takes to be rebuilt reaches no consumer.
       if let last = found.last, last.kind == kind,
         from - last.period.upperBound <= NacosTiming.pushDelay
@@ -168,29 +171,29 @@ extension InstanceRecord {
 
   /// The row for a difference; nil if Nacos's own timers allow for it.
   private func row(
-    of kind: WrongListing.Kind, _ period: Range<Instant>, on index: Int,
+    of kind: WrongListing.Kind, _ period: Range<Instant>, on node: NodeID,
     _ deliveries: [Int: [Delivery]], _ history: ClusterHistory
   ) -> WrongListing? {
-    let (node, track) = (history.nodes[index].node, tracks[index])
+    let track = tracks[node]
     let (from, end) = (period.lowerBound, min(period.upperBound, history.moment))
-    let state = history.cluster.state(of: node)
+    let state = history.cluster.nodes[node]
     let tolerance = Tolerance(isV1: state.isV1(at: from))
     // A provider that lost its connection or its registration notices that with its next attempt or heartbeat.
     let allowedMs =
       tolerance.lag + (stages[from].kind == .reconnecting ? NacosTiming.clientReconnect : 0)
     guard end - from > allowedMs else { return nil }
     let settled = from + tolerance.lag
-    let (step, holding) = (track.step(at: settled), life?.holdings[index][settled])
+    let (step, holding) = (track.step(at: settled), life?.holdings[node][settled])
     let mechanism =
       malfunction(at: from, holding, on: node, history.cluster)
       ?? (kind == .stale
-        ? mechanism(ofStale: from, step, holding, on: index)
+        ? mechanism(ofStale: from, step, holding, on: node)
         : mechanism(ofMissing: from, step, holding))
     // The lists in the naming-event.log of 1.x include offline instances, so they show no missed offline.
     if stages[from].kind == .offline, mechanism == .unknown, !state.hasV2Core, !state.hasDatum {
       return nil
     }
-    guard isProved(kind, from: from, by: mechanism, on: index, history) else { return nil }
+    guard isProved(kind, from: from, by: mechanism, on: node, history) else { return nil }
     var row = WrongListing(
       kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,
       mechanism: mechanism, origin: from, evidence: [])
@@ -199,7 +202,7 @@ extension InstanceRecord {
       ? removals.filter { $0.period.overlaps(period) }.map(\.operation)
       : [stages[from].operation].compactMap(\.self)
     let asked = requests.borrowed.filter { row.operations.contains($0.operation.id) }
-    let delivered = asked.map { (deliveries[$0.operation.id] ?? $0.deliveries)[index] }
+    let delivered = asked.map { (deliveries[$0.operation.id] ?? $0.deliveries)[node] }
     if asked.first?.operation.identified ?? .proved < .likely || delivered.first?.isDoubtful == true
     {
       row.isCertain = false
@@ -210,13 +213,13 @@ extension InstanceRecord {
       row.isCertain = false
     }
     if mechanism == .cameBack, history.lives.mayBeReplaced(key, at: from) { row.isCertain = false }
-    if mechanism == .droppedWhileAlive, mayBeOfflineAlone(at: from, on: index, history) {
+    if mechanism == .droppedWhileAlive, mayBeOfflineAlone(at: from, on: node, history) {
       row.isCertain = false
     }
     if life?.twinTimes.contains(where: { $0.contains(settled) }) == true { row.isCertain = false }
     if mechanism == .oldConnection {
       // The other connections from a proxy are other providers.
-      if key.address.isNone, history.cluster.mayBeProxy(key.host) { row.isCertain = false }
+      if key.address.isNone, history.cluster.clients.mayBeProxy(key.host) { row.isCertain = false }
       row.origin = holding?.replacedAt ?? delivered.compactMap(\.reconnectedAt).first ?? from
     }
     if mechanism == .oldStore { row.origin = settled }
@@ -248,7 +251,7 @@ extension InstanceRecord {
   }
 
   private func mechanism(
-    ofStale from: Instant, _ step: ListingStep, _ holding: ProviderLife.Holding?, on index: Int
+    ofStale from: Instant, _ step: ListingStep, _ holding: ProviderLife.Holding?, on node: NodeID
   ) -> WrongListing.Mechanism {
     let stage = stages[from]
     if stage.kind != .offline || life?.stages[from].kind.shouldBeListed == false,
@@ -257,7 +260,7 @@ extension InstanceRecord {
       return .oldConnection
     }
     if let request = requests.first(where: { $0.operation.id == stage.operation }) {
-      let hasFailed = request.operation.status >= 400 || request.operation.miss != nil
+      let hasFailed = !request.operation.wasAccepted || request.operation.miss != nil
       if hasFailed || request.fate.hadNoEffect {
         return .requestFailed
       }
@@ -267,7 +270,7 @@ extension InstanceRecord {
       }
     }
     if stage.kind == .offline, step.reason == .noLeader { return .offlineNotReceived }
-    if tracks[index].steps.contains(where: {
+    if tracks[node].steps.contains(where: {
       $0.state.isListed == false && $0.from >= stage.since && $0.from < from
     }) {
       return .cameBack
@@ -291,7 +294,7 @@ extension InstanceRecord {
     if holding?.isAfterStart == true, stages[from].since < from { return .notLoaded }
     if step.state == .unhealthy || stages[from].kind == .reconnecting { return .droppedWhileAlive }
     let registeredAt = life?.arrivals.last { $0 <= from } ?? .distantPast
-    return holding?.line?.at ?? .distantPast > registeredAt
+    return (holding?.line).happened(after: registeredAt)
       ? .droppedWhileAlive : .registrationNotReceived
   }
 }

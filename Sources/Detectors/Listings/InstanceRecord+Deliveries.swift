@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The deliveries of an instance's changes, by its whole tracks.
@@ -10,8 +11,8 @@ extension InstanceRecord {
     var completed: [Int: [Delivery]] = [:]
     for request in requests where isTarget(of: request.operation, history.cluster) {
       let (operation, first) = (request.operation, request.deliveries)
-      let open = first.indices.filter { !isSettled(first[$0], after: operation, on: $0) }
-      guard !open.isEmpty, operation.status < 400, operation.miss == nil,
+      let open = first.servers.filter { !isSettled(first[$0], after: operation, on: $0) }
+      guard !open.isEmpty, operation.wasAccepted, operation.miss == nil,
         first.contains(where: \.isOwed), var change = Change(operation, history.cluster)
       else { continue }
       let period = removals.first { $0.operation == operation.id }?.period
@@ -22,20 +23,20 @@ extension InstanceRecord {
       change.followedAt = min(change.followedAt, next ?? .distantFuture)
       var all = first
       let later = deliveries(of: change, history)
-      for index in open {
+      for node in open {
         // The tracks of a shared host or connection show less than the lines of the request did.
-        let state = tracks[index].step(at: change.made.upperBound + Tolerance.usualSync).state
-        let isRefuted = state.isListed == !change.kind.hides || later[index].end == .replaced
-        let isVaguer = later[index].to == nil && first[index].to != nil && !isRefuted
-        if isVaguer, !servesOldStore(on: index, after: operation) { continue }
-        if later[index].delayLow == nil, first[index].delayLow == nil { continue }
-        (all[index], completed[operation.id]) = (later[index], [])
-        all[index].isOwed = later[index].isOwed || first[index].isOwed
-        let isHeldTwice = later[index].reconnectedAt != nil
-        all[index].isDoubtful =
-          first[index].isDoubtful
-          || isHeldTwice && mayBeHidden(before: change, on: index, history.cluster)
-        (all[index].back, all[index].backEnded) = (first[index].back, first[index].backEnded)
+        let state = tracks[node].step(at: change.made.upperBound + Tolerance.usualSync).state
+        let isRefuted = state.isListed == !change.kind.hides || later[node].end == .replaced
+        let isVaguer = later[node].to == nil && first[node].to != nil && !isRefuted
+        if isVaguer, !servesOldStore(on: node, after: operation) { continue }
+        if later[node].delayLow == nil, first[node].delayLow == nil { continue }
+        (all[node], completed[operation.id]) = (later[node], [])
+        all[node].isOwed = later[node].isOwed || first[node].isOwed
+        let isHeldTwice = later[node].reconnectedAt != nil
+        all[node].isDoubtful =
+          first[node].isDoubtful
+          || isHeldTwice && mayBeHidden(before: change, on: node, history.cluster)
+        (all[node].back, all[node].backEnded) = (first[node].back, first[node].backEnded)
       }
       if let span = operation.span, completed[operation.id] != nil {
         all.narrow(to: span)
@@ -64,7 +65,7 @@ extension InstanceRecord {
       guard line.at < change.revokedAt else { return nil }
       var all = deliveries(of: change, history)
       if life.twinTimes.contains(where: { $0.contains(line.at + Tolerance.usualSync) }) {
-        for index in all.indices { all[index].isDoubtful = all[index].to == nil }
+        for node in all.servers { all[node].isDoubtful = all[node].to == nil }
       }
       guard all.contains(where: { $0.lackedMs > Tolerance.usualSync - NacosTiming.pushDelay })
       else {
@@ -78,7 +79,7 @@ extension InstanceRecord {
   private func isDeleted(at time: Instant) -> Bool {
     requests.contains { request in
       let operation = request.operation
-      guard [.delete, .deregister].contains(operation.kind), operation.status < 400,
+      guard [.delete, .deregister].contains(operation.kind), operation.wasAccepted,
         operation.miss == nil,
         let span = operation.span
       else { return false }
@@ -97,19 +98,19 @@ extension InstanceRecord {
   /// A node lacks it only with the proof that a wrong listing needs.
   private func deliveries(of change: Change, _ history: ClusterHistory) -> [Delivery] {
     var all = change.deliveries(in: tracksWithPauses, until: history.moment, history.cluster)
-    for (index, delivery) in all.enumerated() where delivery.lackedMs > Tolerance.usualSync {
+    for (node, delivery) in zip(all.servers, all) where delivery.lackedMs > Tolerance.usualSync {
       if delivery.to != nil, mayBeSkew(change, on: delivery.node, history) {
-        all[index] = Delivery(delivery.node, .unknown, .clockUnknown)
+        all[node] = Delivery(delivery.node, .unknown, .clockUnknown)
       } else if let arrival = delivery.to {
         // A starved node rebuilds its lists long after its lines.
         guard delivery.basis == .clientLine,
-          history.lives.knowledge.starvation(on: index, at: arrival) != nil
+          history.lives.knowledge.starvation(on: node, at: arrival) != nil
         else { continue }
-        (all[index].to, all[index].delayHigh, all[index].reason) = (nil, nil, .noPush)
+        (all[node].to, all[node].delayHigh, all[node].reason) = (nil, nil, .noPush)
       } else if !delivery.isPresumed, let end = delivery.from,
-        !isProved(lackOf: change, until: end, on: index, history)
+        !isProved(lackOf: change, until: end, on: node, history)
       {
-        all[index] = Delivery(delivery.node, .unknown, .noLog)
+        all[node] = Delivery(delivery.node, .unknown, .noLog)
       }
     }
     return all
@@ -117,35 +118,37 @@ extension InstanceRecord {
 
   /// True if the clocks of a node and of the origin cannot be compared, and no fault explains a delay.
   private func mayBeSkew(_ change: Change, on node: NodeID, _ history: ClusterHistory) -> Bool {
-    let isUnknown = [node, change.origin].contains { history.cluster.clock($0) == nil }
+    let isUnknown = [node, change.origin].contains { history.cluster.clocks.bounds(of: $0) == nil }
     let due = change.made.upperBound + Tolerance.usualSync
     return isUnknown && node != change.origin
       && !history.problems.borrowed.contains { $0.lasts(at: due) }
   }
 
   /// True if a node's own line showed the request in time, or it had nothing to change.
-  private func isSettled(_ delivery: Delivery, after operation: Operation, on index: Int) -> Bool {
+  private func isSettled(_ delivery: Delivery, after operation: Operation, on node: NodeID) -> Bool
+  {
     let isPrompt = delivery.to != nil && delivery.lackedMs <= Tolerance.usualSync
-    return (isPrompt || delivery.end == .needless) && !servesOldStore(on: index, after: operation)
+    return (isPrompt || delivery.end == .needless) && !servesOldStore(on: node, after: operation)
   }
 
   /// True if a list has lately lost an instance that no line names, and a request for that may be in no log.
-  private func mayBeHidden(before change: Change, on index: Int, _ cluster: ClusterState) -> Bool {
+  private func mayBeHidden(before change: Change, on node: NodeID, _ cluster: ClusterState) -> Bool
+  {
     let time = change.made.lowerBound
     return !cluster.coverage.showsAllRequests(at: time)
-      && tracks[index].steps.contains {
+      && tracks[node].steps.contains {
         $0.reason == .ambiguousList && (time - OperationStore.window...time).contains($0.from)
       }
   }
 
-  private func servesOldStore(on index: Int, after operation: Operation) -> Bool {
-    operation.span.flatMap { life?.holdings[index][$0.to + Tolerance.usualSync] }?.isInOldStore
+  private func servesOldStore(on node: NodeID, after operation: Operation) -> Bool {
+    operation.span.flatMap { life?.holdings[node][$0.to + Tolerance.usualSync] }?.isInOldStore
       == true
   }
 
   /// False for a record without a port, if requests name several instances at its host.
   private func isTarget(of operation: Operation, _ cluster: ClusterState) -> Bool {
     operation.instance.isNone || !key.address.isNone
-      || cluster.named(key.service, at: key.host).count < 2
+      || cluster.named.of(key.service, at: key.host).count < 2
   }
 }

@@ -1,7 +1,20 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 /// The history of one instance: what it should have been, and what each node listed.
+///
+/// In `fixtures/sync-missing`, a provider deregisters, and node3 logs no removal:
+///
+///     node1 06:21:54      "DELETE …/instance?…orders&…&ip=10.0.1.21&…" 200 … Nacos-Java-Client…
+///     node2 06:21:54,834  Client remove for service … name='orders' … 10.0.1.21:8080#true
+///     node1 06:21:55,938  Client remove for service … name='orders' … 10.0.1.21:8080#true
+///
+/// By `stages`, no node should list the instance from 06:21:55, the latest time at which the
+/// request can have ended. `wrongListings` compares that with each of the `tracks`. node1 and node2
+/// drop it within 2 s, which is less than `Tolerance.lag`, so neither is reported. node3 still has
+/// it online when the logs end 17 s later, and its log has no gap that could hide the removal. That
+/// is a stale listing, with the mechanism `removalNotReceived`.
 package struct InstanceRecord {
   package var key: InstanceKey
   /// Nil if only requests and the sizes of lists show the instance.
@@ -30,15 +43,15 @@ package struct InstanceRecord {
     possibleOnlines: [Instant], _ history: ClusterHistory, isSparse: Bool
   ) {
     (key, self.life, writes, self.requests) = (listings.key, life, listings.writes, requests)
-    lastKnown = listings.tracks.indices.map { index in
-      var step = listings.tracks[index].last
+    lastKnown = listings.tracks.servers.map { node in
+      var step = listings.tracks[node].last
       // A node that has logged the removal no longer holds the instance, although its push is still due.
-      if step.reason == .missedPush, life?.holdings[index].last.state == .absent {
+      if step.reason == .missedPush, life?.holdings[node].last.state == .absent {
         step.assume(.gone)
       }
       return LastListing(
-        node: history.nodes[index].node, step: step, since: listings.tracks[index].since,
-        evidence: listings.transitions[index].last?.evidence.last)
+        node: node, step: step, since: listings.tracks[node].since,
+        evidence: listings.transitions[node].last?.evidence.last)
     }
     tracks = history.whileServing(listings.tracks, life, isSparse: isSparse)
     tracksWithPauses = zip(tracks, listings.tracks).map { served, whole in
@@ -62,7 +75,7 @@ package struct InstanceRecord {
 
   /// What happened to the instance, in time order.
   package var events: [ProviderLife.Stage] {
-    let asked = requests.filter { $0.operation.status < 400 && $0.operation.miss == nil }.compactMap
+    let asked = requests.filter { $0.operation.wasAccepted && $0.operation.miss == nil }.compactMap
     { stage(of: $0.operation) }
     // A time that the logs do not show splits a stage into several steps.
     var seen: Set<Instant> = []
@@ -87,7 +100,7 @@ package struct InstanceRecord {
   package func nodesNotShown(_ history: ClusterHistory) -> [NodeID] {
     zip(history.cluster.servers, tracks).filter { node, track in
       let faults = history.problems.filter { $0.nodes.contains(node) && !$0.isMild }.times().ranges
-      let lagMs = Tolerance(isV1: history.cluster.state(of: node).isV1(at: history.moment)).lag
+      let lagMs = Tolerance(isV1: history.cluster.nodes[node].isV1(at: history.moment)).lag
       let idle: [ListingReason?] = [.down, .paused, .slept]
       return track.ranges { $0.state == .unknown }.contains { unknown in
         let reason = track.step(at: unknown.lowerBound).reason
@@ -116,7 +129,7 @@ package struct InstanceRecord {
   private mutating func addRequestsToStages() {
     for request in requests where request.operation.kind == .online {
       let operation = request.operation
-      guard operation.status < 400, operation.miss == nil, let stage = stage(of: operation),
+      guard operation.wasAccepted, operation.miss == nil, let stage = stage(of: operation),
         let from = operation.span?.to,
         stages[from].kind.shouldBeListed == true
       else { continue }

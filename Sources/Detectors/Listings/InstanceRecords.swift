@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 /// Builds the record of any instance.
@@ -98,7 +99,7 @@ package final class InstanceRecords {
     let own = near.borrowed.filter { isAbout($0.operation, key, life) }.sorted(
       on: { $0.operation.span?.from ?? .distantPast }, by: <)
     let writes = near.filter { write in
-      write.operation.status < 400
+      write.operation.wasAccepted
         && write.operation.candidates.borrowed.contains {
           $0.kind == .online && isAbout($0.instance, $0.client, key)
         }
@@ -154,14 +155,14 @@ package final class InstanceRecords {
     )
     let since = min(operation.span?.from ?? end, end)
     return service.replays.compactMap { replay in
-      let index = Int(replay.node.rawValue) - 1
+      let node = replay.node
       guard
-        history.nodes[index].isRunning(at: end)
-          || pending.contains(replay.node) && cluster.isDisconnected(replay.node, at: end)
+        history.nodes[node].isRunning(at: end)
+          || pending.contains(replay.node) && cluster.coverage.isDisconnected(replay.node, at: end)
       else { return nil }
-      var last = target.lastKnown[index]
+      var last = target.lastKnown[node]
       let list = service.lastList(
-        on: index, in: since...max(since, min(end, operation.closedAt ?? end)))
+        on: node, in: since...max(since, min(end, operation.closedAt ?? end)))
       last.evidence = list?.line ?? last.evidence
       last.logsOfflines = replay.state.delivered >= 0 || replay.isV1
       // A restarted node restores persistent instances without a line.

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 package import Primitives
 
 /// The instances that a service had around its wrong listings.
@@ -16,7 +17,7 @@ package struct ServiceRoster: Sendable, Equatable {
 /// Finds how far each wrong listing reached: the share of its service, and the subscribers that held the list.
 final class ListingExtent {
   /// A list that a server pushed.
-  private typealias PushedList = (index: Int, at: Instant, size: Int)
+  private typealias PushedList = (node: NodeID, at: Instant, size: Int)
   typealias Tracks = [InstanceKey: [ListingTrack]]
 
   private let history: ClusterHistory
@@ -88,7 +89,7 @@ final class ListingExtent {
       rows[index].roster = ServiceRoster(presences: members.presences, unnamedCount: unnamed)
       guard rows[index].kind == .missing, unnamed == 0 else { continue }
       rows[index].emptyPeriod = members.longestEmptiness(
-        on: Int(rows[index].node.rawValue) - 1, in: from..<(to ?? history.moment))
+        on: rows[index].node, in: from..<(to ?? history.moment))
     }
   }
 
@@ -96,19 +97,19 @@ final class ListingExtent {
   private func unnamedCount(
     on node: NodeID, at time: Instant, in lists: [PushedList], besides members: ServiceMembers
   ) -> Int? {
-    let isComplete = cluster.servers.enumerated().contains { index, node in
+    let isComplete = cluster.servers.contains { node in
       let isLogged =
         cluster.coverage.showsAllRegistrations(on: node, at: time)
-        || history.lives.knowledge.showsEverything(on: index, at: time)
-          && history.nodes[index].isRunning(at: time)
-      return isLogged && !cluster.state(of: node).isV1(at: time)
+        || history.lives.knowledge.showsEverything(on: node, at: time)
+          && history.nodes[node].isRunning(at: time)
+      return isLogged && !cluster.nodes[node].isV1(at: time)
     }
     if isComplete { return 0 }
     // Named instances are counted if they may have been in a list, so each surplus is a lower bound.
-    let surpluses = lists.map { $0.size - members.count(inListOn: $0.index, at: $0.at) }
+    let surpluses = lists.map { $0.size - members.count(inListOn: $0.node, at: $0.at) }
     if let most = surpluses.max() { return max(0, most) }
     // A list of 1.x names all its instances.
-    if cluster.state(of: node).isV1(at: time) { return 0 }
+    if cluster.nodes[node].isV1(at: time) { return 0 }
     // Clients that reach no node all lose their connections, and so have lines.
     return allCut.contains(time) ? 0 : nil
   }
@@ -116,10 +117,10 @@ final class ListingExtent {
   /// The lists that the servers pushed before and after a row began.
   private func pushedLists(around row: WrongListing) -> [PushedList] {
     var lists: [PushedList] = []
-    for (index, node) in cluster.servers.enumerated() {
+    for node in cluster.servers {
       let (before, next) = cluster.pushLog.rounds(of: row.key.service, on: node, around: row.from)
-      for case let round? in [before, next] where !lagging[index].contains(round.at) {
-        if let size = round.size { lists.append((index, round.at, size)) }
+      for case let round? in [before, next] where !lagging[node].contains(round.at) {
+        if let size = round.size { lists.append((node, round.at, size)) }
       }
     }
     return lists

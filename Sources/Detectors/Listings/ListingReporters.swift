@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Finds the finding that reports a wrong listing, without a scan of all findings about its host.

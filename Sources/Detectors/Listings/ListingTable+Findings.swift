@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // Every wrong listing belongs to a finding, through which it gets its severity, and is a task while it lasts.
@@ -50,8 +51,7 @@ extension ListingTable {
     let longest = byNode.values.max() ?? 0
     let open = rows.filter { $0.to == nil }
     // Until a retry and a verification have had their time, Nacos may still repair it.
-    let isLasting =
-      longest > Tolerance(isV1: cluster.state(of: first.node).isV1(at: first.from)).split
+    let isLasting = longest > Tolerance(isV1: cluster.nodes[first.node].isV1(at: first.from)).split
     var finding = Finding(
       rule: .wrongListing, severity: isLasting ? .critical : .notice, verdict: .likely,
       began: first.from, ended: rows.map { $0.to ?? history.moment }.max() ?? first.from,

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // The parts of Nacos that the histories show not to work.
@@ -121,15 +122,14 @@ extension ListingTable {
     }
     var all: [Finding] = []
     func add(_ deliveries: [Delivery], from line: Citation, isOfConnection: Bool) {
-      let isV1 = cluster.nodes[Int(line.node.rawValue)].isV1(at: line.at)
+      let isV1 = cluster.nodes[line.node].isV1(at: line.at)
       let due = line.at + Tolerance(isV1: isV1).split
       func isSound(_ node: NodeID) -> Bool {
-        let index = Int(node.rawValue) - 1
-        return !faults[index].overlaps(from: line.at, through: due)
-          && history.nodes[index].isMember(at: due) && history.nodes[index].isRunning(at: due)
+        !faults[node].overlaps(from: line.at, through: due)
+          && history.nodes[node].isMember(at: due) && history.nodes[node].isRunning(at: due)
       }
       // If the origin itself was late, the sync is not to blame.
-      guard deliveries[Int(line.node.rawValue) - 1].lackedMs <= Tolerance.usualSync else { return }
+      guard deliveries[line.node].lackedMs <= Tolerance.usualSync else { return }
       // From 2.0 on, a node does not send an HTTP instance for which it is not responsible.
       for delivery in deliveries where (isV1 || isOfConnection) && delivery.node != line.node {
         guard line.at + delivery.lackedMs > due, delivery.isCertain, delivery.reconnectedAt == nil,
@@ -146,7 +146,8 @@ extension ListingTable {
     changes.borrowed.visit { add($0.deliveries, from: $0.line, isOfConnection: !$0.client.isNone) }
     // The earlier connection of a provider that has reconnected stays until it expires.
     for result in results
-    where result.operation.via == .grpc && cluster.reconnectTime(of: result.operation.client) == nil
+    where result.operation.via == .grpc
+      && cluster.clients.reconnectTime(of: result.operation.client) == nil
     {
       add(result.deliveries, from: Citation(result.operation.opener), isOfConnection: true)
     }
@@ -170,7 +171,7 @@ extension ListingTable {
       }
       // A member without logs may have sent the changes, and lost the receiver.
       guard let loss else {
-        return cluster.unreadMemberCount(at: finding.began) == 0 ? finding : nil
+        return cluster.coverage.unreadMemberCount(at: finding.began) == 0 ? finding : nil
       }
       (finding.variant, finding.to, finding.key) = (.retries, loss.to, loss.key)
       finding.evidence += loss.evidence.prefix(1)
@@ -180,14 +181,13 @@ extension ListingTable {
       return finding
     }
   }
-
 }
 
 extension ClusterHistory {
   /// The copies that no retry repaired; a restart of the receiver ends one too.
   fileprivate var lastingCopies: [(copy: FailedChanges.Copy, service: ServiceID, end: Instant?)] {
     cluster.failedChanges.copies.compactMap { copy in
-      let restart = cluster.restarts(of: copy.line.node).first { $0.at > copy.line.at }?.at
+      let restart = cluster.nodes[copy.line.node].restarts.first { $0.at > copy.line.at }?.at
       let end = [copy.end, restart].compactMap(\.self).min()
       guard (end ?? moment) - copy.line.at > Tolerance().lag,
         cluster.coverage.has(.namingServer, on: copy.line.node),

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 /// Every delivery and wrong listing of the instances that are not routine or were asked about.

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Decides for how long each offline and removal of one instance was in force.
@@ -31,12 +32,12 @@ struct RemovalPeriods {
   private func end(ofRemovalAt place: Int, possibleOnline: Instant?) -> Instant {
     let request = requests[place]
     let later = requests[(place + 1)...].lazy.filter {
-      $0.operation.status < 400 && $0.operation.miss == nil
+      $0.operation.wasAccepted && $0.operation.miss == nil
     }
     let isOffline = request.operation.kind == .offline
     let removal = later.first { $0.operation.kind.isRemoval && !$0.fate.isUndone }
     // A request that failed left no state for a new process to inherit.
-    let isKeptByNacos = isOffline && request.operation.status < 400
+    let isKeptByNacos = isOffline && request.operation.wasAccepted
     var back = [
       isKeptByNacos ? nil : providerReturn(after: request), removal.flatMap(providerReturn),
     ].compactMap(\.self).min()
@@ -89,7 +90,7 @@ struct RemovalPeriods {
     // The rules look no further than the window.
     let earliest = request.fate.isUndone ? span.to + OperationStore.window : span.from
     return [
-      cluster.registrationTimes(after: operation.id).first { $0 >= earliest },
+      cluster.requests.registrationTimes(after: operation.id).first { $0 >= earliest },
       arrival(after: earliest, span),
     ].compactMap(\.self).min()
   }
@@ -114,5 +115,4 @@ struct RemovalPeriods {
       }?.1.from
     }.min()
   }
-
 }

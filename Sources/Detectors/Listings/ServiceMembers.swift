@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The instances of one service, indexed by the time in which each server listed them.
@@ -28,21 +29,21 @@ struct ServiceMembers {
     for life in lives {
       var presence = life.stages.ranges { $0.kind.shouldBeListed == true }
       let own = tracks[life.key]
-      for (index, holdings) in life.holdings.enumerated() {
+      for (node, holdings) in zip(life.holdings.servers, life.holdings) {
         presence += holdings.ranges { $0.state == .held }
-        let offline = PeriodSet(own?[index].ranges { $0.state == .offline } ?? [])
+        let offline = PeriodSet(own?[node].ranges { $0.state == .offline } ?? [])
         func listed(onlyHealthy: Bool) -> [Range<Instant>] {
           holdings.ranges {
             $0.state != .absent && $0.isEnabled != false && ($0.isHealthy || !onlyHealthy)
           }.flatMap(offline.gaps)
         }
-        healthy[index] += listed(onlyHealthy: true)
+        healthy[node] += listed(onlyHealthy: true)
         let pushTimes = listed(onlyHealthy: false).map {
           ($0.lowerBound - Tolerance.listRebuild + 1)..<($0.upperBound + NacosTiming.pushDelay)
         }
         for range in PeriodSet(pushTimes).ranges {
-          pushed[index].starts.append(range.lowerBound)
-          pushed[index].ends.append(range.upperBound)
+          pushed[node].starts.append(range.lowerBound)
+          pushed[node].ends.append(range.upperBound)
         }
       }
       presences.append(PeriodSet(presence).ranges)
@@ -53,12 +54,12 @@ struct ServiceMembers {
   }
 
   /// The number of instances that may have been in a list that a server pushed.
-  func count(inListOn index: Int, at time: Instant) -> Int { pushed[index].count(at: time) }
+  func count(inListOn node: NodeID, at time: Instant) -> Int { pushed[node].count(at: time) }
 
   /// The longest part of a period in which a server listed no healthy instance; nil if none is longer than a usual lag.
-  func longestEmptiness(on index: Int, in period: Range<Instant>) -> Range<Instant>? {
+  func longestEmptiness(on node: NodeID, in period: Range<Instant>) -> Range<Instant>? {
     func length(_ range: Range<Instant>) -> Int64 { range.upperBound - range.lowerBound }
-    return served[index].gaps(in: period).filter { length($0) > Tolerance().lag }.max {
+    return served[node].gaps(in: period).filter { length($0) > Tolerance().lag }.max {
       length($0) < length($1)
     }
   }

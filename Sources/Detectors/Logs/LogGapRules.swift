@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// Detects `log-gap`: a continuously written log begins late, pauses or ends early while its node keeps running.
@@ -77,7 +78,7 @@ package struct LogGapRules: Detector {
   }
 
   /// Processes the first record of a log in each second (`EventKind.alive`).
-  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  package mutating func observe(_ event: Event, _ cluster: ClusterState) {
     guard let slot = slot(event.node, event.log) else { return }
     if event.kind == .timerRan, rhythms.indices.contains(slot) { rhythms[slot]?.ticks += 1 }
     guard event.kind == .alive else { return }
@@ -92,30 +93,29 @@ package struct LogGapRules: Detector {
     guard event.at > last else { return }
     if rhythms[slot]?.isOpen == true, let rhythm = rhythms[slot] {
       done.append(gap(rhythm, until: citation))
-      clusterState.interruptions.recordHole(
+      cluster.interruptions.recordHole(
         in: event.log, on: event.node, from: last, until: event.at)
     }
     // Time in which the machine slept does not count.
     let gone = event.at - last
     let pause =
-      gone < IdlePeriods.minDurationMs
-      ? gone : clusterState.idlePeriods.awake(from: last, to: event.at)
-    let isExplained = gone > ordinary && lacksFile(after: last, of: citation, clusterState)
+      gone < IdlePeriods.minDurationMs ? gone : cluster.idlePeriods.awake(from: last, to: event.at)
+    let isExplained = gone > ordinary && lacksFile(after: last, of: citation, cluster)
     rhythms[slot]?.append(citation, afterMs: isExplained ? 0 : pause)
   }
 
-  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  package mutating func advance(to second: Instant, _ cluster: ClusterState) {
     let recent = second - min(minGapMs, minCheckGapMs)
     for slot in rhythms.indices where rhythms[slot]?.last.at ?? recent < recent {
       guard let rhythm = rhythms[slot], !rhythm.isOpen, isSteady(rhythm),
-        second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, clusterState),
+        second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, cluster),
         rhythm.isConnectionCheckLog || isAskedElsewhere(rhythm, at: second),
-        !lacksFile(after: rhythm.last.at, of: rhythm.last, clusterState),
+        !lacksFile(after: rhythm.last.at, of: rhythm.last, cluster),
         // After a sleep, some logs resume before others.
-        clusterState.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
+        cluster.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
       rhythms[slot]?.isOpen = true
-      clusterState.interruptions.recordHole(
+      cluster.interruptions.recordHole(
         in: rhythm.last.log, on: rhythm.last.node, from: rhythm.last.at, until: nil)
     }
   }
@@ -138,12 +138,10 @@ package struct LogGapRules: Detector {
   }
 
   /// True if the node kept writing its other logs, without a stop or start.
-  private func goesOn(_ rhythm: LogActivity, at second: Instant, _ clusterState: ClusterState)
-    -> Bool
-  {
-    let state = clusterState.state(of: rhythm.last.node)
+  private func goesOn(_ rhythm: LogActivity, at second: Instant, _ cluster: ClusterState) -> Bool {
+    let state = cluster.nodes[rhythm.last.node]
     // On a quiet node the other logs can be silent for half of the limit.
-    guard (state.lastSeen ?? .distantPast) > second - limit(rhythm) / 2 else { return false }
+    guard state.lastSeen.happened(after: second - limit(rhythm) / 2) else { return false }
     return state.runsContinuously(from: rhythm.last.at - Tolerance.sameMoment, to: second)
   }
 
@@ -165,10 +163,10 @@ package struct LogGapRules: Detector {
   /// Gaps for logs that begin later than the node's other logs, with no start in between.
   ///
   /// Their earlier records are in files that were not read.
-  private func late(_ clusterState: ClusterState) -> [MissingLogPeriod] {
+  private func late(_ cluster: ClusterState) -> [MissingLogPeriod] {
     let steady = rhythms.compactMap(\.self).filter(isSteady)
     return steady.compactMap { rhythm -> MissingLogPeriod? in
-      let state = clusterState.state(of: rhythm.first.node)
+      let state = cluster.nodes[rhythm.first.node]
       guard let begun = state.firstSeen, rhythm.first.at - begun > limit(rhythm),
         state.runsContinuously(from: begun, to: rhythm.first.at),
         // The same log was already written continuously on another node.
@@ -185,7 +183,7 @@ package struct LogGapRules: Detector {
   /// The gaps of logs that begin late, computed at the end of the input.
   private var begunLate: [MissingLogPeriod] = []
 
-  package mutating func finish(_ clusterState: ClusterState) { begunLate = late(clusterState) }
+  package mutating func finish(_ cluster: ClusterState) { begunLate = late(cluster) }
 
   private func gaps() -> [MissingLogPeriod] {
     let open = rhythms.compactMap(\.self).filter(\.isOpen).map { gap($0, until: nil) }

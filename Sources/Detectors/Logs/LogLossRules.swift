@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `log-loss`: naming-server.log lacks records that the node must have written.
@@ -24,23 +25,23 @@ struct LogLossRules: EpisodeDetector, UntimedDetector {
 
   var episodes = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
 
-  /// The connections that are too old to be expected in each node's log, indexed by node id.
+  /// The connections that are too old to be expected in each node's log.
   ///
   /// They publish repeatedly, and looking up their creation time is a cache miss.
-  private var old: [OldConnections] = []
+  private var old = NodeTable<OldConnections>()
 
   /// Checks that the connection of each gRPC registration was logged.
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     guard event.kind == .clientChange, !event.flags.contains(.late),
-      clusterState.names.isConnection(event.client)
+      cluster.names.isConnection(event.client)
     else { return }
-    guard !clusterState.knowsClient(event.client, on: event.node) else { return }
-    let node = Int(event.node.rawValue)
-    let begin = clusterState.coverage.begin(of: .namingServer, on: event.node)
-    while old.count <= node { old.append(OldConnections()) }
+    guard !cluster.nodes[event.node].knowsClient(event.client) else { return }
+    let node = event.node
+    let begin = cluster.coverage.begin(of: .namingServer, on: event.node)
+    while old.endIndex <= node { old.append(OldConnections()) }
     if old[node].logBegin != begin { old[node] = OldConnections(logBegin: begin) }
     if old[node].clients.contains(event.client) { return }
-    let made = Instant(clusterState.names.epochMilliseconds(event.client))
+    let made = Instant(cluster.names.epochMilliseconds(event.client))
     guard made - settled > begin else {
       old[node].clients.insert(event.client)
       return
@@ -48,12 +49,12 @@ struct LogLossRules: EpisodeDetector, UntimedDetector {
     if episodes.open[event.node]?.note.clients.contains(event.client) == true { return }
     episodes.extend(
       event.node, Citation(event),
-      or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
+      or: UnloggedConnections(clients: [], text: cluster.names.text(event.client)))
     episodes.open[event.node]?.note.clients.insert(event.client)
     // A peer logs a connection together with its first registration, and the node that has it when it is made.
     let first = max(
       min(made, event.at - Tolerance.sameMoment), event.at - Tolerance.connectionClock)
-    clusterState.interruptions.recordDrop(
+    cluster.interruptions.recordDrop(
       in: .namingServer, on: event.node, from: first, until: event.at)
   }
 

@@ -1,4 +1,5 @@
-package import Analysis
+import Cluster
+package import Events
 package import Primitives
 
 /// Reports problems with the logs themselves: `clock-skew`, `clock-step`, `zone-mixed`, `log-missing`, and `log-loss`

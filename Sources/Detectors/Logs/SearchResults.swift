@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 // What is left of the rules' results if the logs are search results, whose silence shows nothing.

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Primitives
 
 // The faults that follow from which running members call which others down.

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 import Primitives
 
 // A `MemberView` is what one node believes about the members and the Raft groups, from its logs, its answers or a

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 
 /// One node's view of its cluster, taken from its logs, its answers or a pasted member list.
 ///

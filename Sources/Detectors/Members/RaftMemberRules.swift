@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Keeps each node's view of its raft groups, and detects `raft-member-missing` and `raft-data-empty` from them.
@@ -38,8 +39,8 @@ struct RaftMemberRules: Detector {
   /// The servers' member lists at the last check, and the sorted addresses in them.
   private var listed: (lists: [[String]], members: [String]) = ([], [])
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    let names = clusterState.names
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    let names = cluster.names
     let (node, name) = (event.node, names.text(event.name))
     // The raft of 1.x has no groups.
     guard !name.isEmpty else { return }
@@ -70,8 +71,8 @@ struct RaftMemberRules: Detector {
       leadersLists[node, default: [:]][name] = Citation(event)
     }
     if event.kind == .raftExcluded {
-      let found = exclusions.open[node].map { causes(of: $0.note, on: node, clusterState) }
-      let isLeaving = clusterState.isLeaving(node, at: event.at)
+      let found = exclusions.open[node].map { causes(of: $0.note, on: node, cluster) }
+      let isLeaving = cluster.membership.isLeaving(node, at: event.at)
       exclusions.open[node]?.note.causes = isLeaving ? [] : found ?? []
     }
   }
@@ -98,13 +99,15 @@ struct RaftMemberRules: Detector {
     refills.open[event.node]?.note = entries
   }
 
-  private func causes(of exclusion: Exclusion, on node: NodeID, _ clusterState: ClusterState)
+  private func causes(of exclusion: Exclusion, on node: NodeID, _ cluster: ClusterState)
     -> [NodeCause]
   {
-    var views = views(clusterState, names: [])
-    let index = Int(node.rawValue) - 1
-    views[index].address = exclusion.address
-    if clusterState.standalone(node) != nil { views[index].members = [exclusion.address: .unknown] }
+    var views = views(cluster, names: NodeTable())
+
+    views[node].address = exclusion.address
+    if cluster.nodes[node].standalone != nil {
+      views[node].members = [exclusion.address: .unknown]
+    }
     let members = ClusterMembers(views)
     return exclusion.groups.sorted { $0.key < $1.key }.first.map {
       members.causes(ofExcluding: exclusion.address, from: $0.value)
@@ -112,22 +115,21 @@ struct RaftMemberRules: Detector {
   }
 
   /// The view of each server, in node order; one whose address is unknown goes by its entry in `names`.
-  func views(_ clusterState: ClusterState, names: [String]) -> [MemberView] {
-    clusterState.servers.map { node in
-      let index = Int(node.rawValue)
-      let list = clusterState.membership.configuredList(of: node).map(MemberPort.main.address)
-      let own = clusterState.nodeNames.addresses(of: node).map(MemberPort.main.address)
+  func views(_ cluster: ClusterState, names: NodeTable<String>) -> [MemberView] {
+    cluster.servers.map { node in
+      let list = cluster.membership.configuredList(of: node).map(MemberPort.main.address)
+      let own = cluster.nodeNames.addresses(of: node).map(MemberPort.main.address)
       let address =
-        own.last(where: list.contains) ?? list.first { clusterState.node(of: $0) == node }
-        ?? own.last
-      var view = MemberView(address: address ?? (index < names.count ? names[index] : "\(index)"))
+        own.last(where: list.contains) ?? list.first { cluster.node(of: $0) == node } ?? own.last
+      var view = MemberView(
+        address: address ?? (node < names.endIndex ? names[node] : "\(node.rawValue)"))
       // A node that has left keeps its old list.
-      if !list.isEmpty, clusterState.departure(of: node) == nil {
+      if !list.isEmpty, cluster.membership.departure(of: node) == nil {
         view.members = Dictionary(list.map { ($0, .unknown) }) { first, _ in first }
       }
       view.groups = groups[node]
       for name in (groups[node] ?? [:]).keys {
-        let leader = clusterState.history(of: node).leader(of: name)
+        let leader = cluster.history(of: node).leader(of: name)
         view.groups?[name]?.leader = leader.map { MemberPort.raft.member(at: $0.address) }
         view.groups?[name]?.term = leader?.term
       }
@@ -137,20 +139,20 @@ struct RaftMemberRules: Detector {
 
   var isIdle: Bool { exclusions.open.isEmpty && leadersLists.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     // A node that is shut down right after it left its groups was removed on purpose.
     for (node, entry) in exclusions.open {
-      guard let stop = clusterState.lastStop(of: node)?.at,
+      guard let stop = cluster.nodes[node].lastStop?.at,
         stop - entry.episode.began < Tolerance.leaving
       else { continue }
       exclusions.open[node]?.note.causes = []
     }
     for (node, entry) in exclusions.open
-    where Self.hasRunQuietly(node, since: entry.episode.last, clusterState) {
+    where Self.hasRunQuietly(node, since: entry.episode.last, cluster) {
       exclusions.open[node]?.episode.healedAt = entry.episode.last
       // A raft log that ends with the line may be cut short, which the triage of logged errors judges.
       let last = entry.episode.last
-      if !clusterState.coverage.shows(.alipayJraft, on: node, from: last, to: last + 1).isComplete {
+      if !cluster.coverage.shows(.alipayJraft, on: node, from: last, to: last + 1).isComplete {
         exclusions.open[node]?.note.causes = []
       }
       exclusions.close(node)
@@ -158,38 +160,36 @@ struct RaftMemberRules: Detector {
     }
     guard second >= nextCheck, !leadersLists.isEmpty else { return }
     nextCheck = second + Self.pollMs
-    findUnjoinedMembers(at: second, clusterState)
+    findUnjoinedMembers(at: second, cluster)
   }
 
   /// True if the node has run for long enough to repeat its line; a sleep or a restart leaves it outside its groups.
-  private static func hasRunQuietly(
-    _ node: NodeID, since line: Instant, _ clusterState: ClusterState
-  ) -> Bool {
-    guard let seen = clusterState.state(of: node).lastSeen, seen > line + quietMs else {
-      return false
-    }
-    let history = clusterState.history(of: node)
+  private static func hasRunQuietly(_ node: NodeID, since line: Instant, _ cluster: ClusterState)
+    -> Bool
+  {
+    guard let seen = cluster.nodes[node].lastSeen, seen > line + quietMs else { return false }
+    let history = cluster.history(of: node)
     return history.isSettled(at: seen) && history.isSettled(at: seen - quietMs)
   }
 
   /// The members in any present member's list whose raft log was not read, sorted.
-  private mutating func unreadMembers(_ clusterState: ClusterState) -> [String] {
-    let lists = clusterState.servers.filter { clusterState.departure(of: $0) == nil }
-      .map(clusterState.membership.configuredList)
+  private mutating func unreadMembers(_ cluster: ClusterState) -> [String] {
+    let lists = cluster.servers.filter { cluster.membership.departure(of: $0) == nil }
+      .map(cluster.membership.configuredList)
     if lists != listed.lists {
       listed = (lists, Set(lists.joined().map(MemberPort.main.address)).sorted())
     }
     return listed.members.filter { member in
-      guard let node = clusterState.node(of: member) else { return true }
-      return !clusterState.coverage.has(.alipayJraft, on: node)
+      guard let node = cluster.node(of: member) else { return true }
+      return !cluster.coverage.has(.alipayJraft, on: node)
     }
   }
 
   /// Compares the groups of the leaders with the member lists, for the members that cannot speak for themselves.
-  private mutating func findUnjoinedMembers(at second: Instant, _ clusterState: ClusterState) {
-    let unread = unreadMembers(clusterState)
+  private mutating func findUnjoinedMembers(at second: Instant, _ cluster: ClusterState) {
+    let unread = unreadMembers(cluster)
     guard !unread.isEmpty || !unjoined.open.isEmpty else { return }
-    let views = views(clusterState, names: [])
+    let views = views(cluster, names: NodeTable())
     let members = ClusterMembers(views)
     var missing: Set<String> = []
     for member in unread {

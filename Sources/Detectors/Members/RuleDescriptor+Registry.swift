@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 
 // These rules judge the answers of the nodes, and have no detector.
 extension RuleDescriptor {

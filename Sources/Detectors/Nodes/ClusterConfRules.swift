@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `cluster-misconfigured`: nodes that fail to form a cluster because of their `cluster.conf` or their
@@ -38,7 +39,7 @@ struct ClusterConfRules: Detector {
     /// An unfinished start with an empty member list; an address server may still supply members.
     var emptyStart: LogEpisode?
   }
-  private var confs: [NodeConfig] = []
+  private var confs = NodeTable<NodeConfig>()
   private var corrected: [(NodeID, RuleVariant, ClusterConfProblem)] = []
   private var isFinished = false
   /// True from a change of a list until all nodes have the same again.
@@ -47,49 +48,48 @@ struct ClusterConfRules: Detector {
   private var sideBySide: [Citation] = []
 
   mutating func prepare(nodeCount: Int) {
-    confs = Array(repeating: NodeConfig(), count: nodeCount + 1)
+    confs = NodeTable(repeating: NodeConfig(), nodeCount: nodeCount)
   }
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    let index = Int(event.node.rawValue)
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    let node = event.node
     let citation = Citation(event)
-    let isStandalone = clusterState.standalone(event.node) != nil
+    let isStandalone = cluster.nodes[event.node].standalone != nil
     switch event.kind {
     case .memberLookup:
-      confs[index].hasLookup = true
-      if isStandalone { confs[index].emptyStart = nil }
+      confs[node].hasLookup = true
+      if isStandalone { confs[node].emptyStart = nil }
       for variant in [RuleVariant.alone, .main] where isStandalone {
         resolve(event.node, variant, citation)
       }
     case .membersUnreadable:
-      recordProblem(
-        .unreadable, citation, ClusterConfRules.quoted(clusterState.names.text(event.name)))
+      recordProblem(.unreadable, citation, ClusterConfRules.quoted(cluster.names.text(event.name)))
     case .selfUnlisted where !isStandalone:
-      recordProblem(.main, citation, clusterState.names.text(event.peer))
+      recordProblem(.main, citation, cluster.names.text(event.peer))
     case .membersAwaited:
-      if event.alsoOccursStandalone, !confs[index].hasLookup || isStandalone { return }
+      if event.alsoOccursStandalone, !confs[node].hasLookup || isStandalone { return }
       // 1.x waits in the same way for members that it knows, until one of them is up.
-      guard confs[index].members.count < 2 else { return }
-      resume(at: citation, clusterState)
+      guard confs[node].members.count < 2 else { return }
+      resume(at: citation, cluster)
       recordProblem(.alone, citation)
     case .nodeStarting where event.startsWithoutMembers:
-      confs[index].emptyStart = LogEpisode(citation)
-    case .stillStarting: confs[index].emptyStart?.append(citation)
+      confs[node].emptyStart = LogEpisode(citation)
+    case .stillStarting: confs[node].emptyStart?.append(citation)
     case .nodeStarted:
-      confs[index].emptyStart = nil
+      confs[node].emptyStart = nil
       // If the problem remained, this start would have logged it again.
-      if let alone = confs[index].problems[.alone], citation.at - alone.episode.last > settling {
+      if let alone = confs[node].problems[.alone], citation.at - alone.episode.last > settling {
         resolve(event.node, .alone, citation)
       }
-      if let unlisted = confs[index].problems[.main],
+      if let unlisted = confs[node].problems[.main],
         citation.at - unlisted.episode.last > Tolerance.longestStart
       {
         resolve(event.node, .main, citation)
       }
     case .strangerReported:
-      confs[index].strangers[clusterState.names.text(event.peer)].extend(citation)
+      confs[node].strangers[cluster.names.text(event.peer)].extend(citation)
     case .nodeStarting where !event.name.isNone, .memberList:
-      let members = MemberList.addresses(clusterState.names.text(event.name))
+      let members = MemberList.addresses(cluster.names.text(event.name))
       list(members, event.node, citation, isOfStart: event.kind == .nodeStarting)
     default: break
     }
@@ -98,64 +98,61 @@ struct ClusterConfRules: Detector {
   private mutating func recordProblem(
     _ variant: RuleVariant, _ citation: Citation, _ detail: String = ""
   ) {
-    let index = Int(citation.node.rawValue)
-    guard confs[index].problems[variant] != nil else {
-      confs[index].problems[variant] = ClusterConfProblem(
+    let node = citation.node
+    guard confs[node].problems[variant] != nil else {
+      confs[node].problems[variant] = ClusterConfProblem(
         episode: LogEpisode(citation), detail: detail)
       return
     }
-    confs[index].problems[variant]?.episode.append(citation)
+    confs[node].problems[variant]?.episode.append(citation)
   }
 
   /// Reopens a "no peers" problem that only seemed to end because the machine slept.
-  private mutating func resume(at line: Citation, _ clusterState: ClusterState) {
-    guard confs[Int(line.node.rawValue)].problems[.alone] == nil,
+  private mutating func resume(at line: Citation, _ cluster: ClusterState) {
+    guard confs[line.node].problems[.alone] == nil,
       let position = corrected.lastIndex(where: { $0.0 == line.node && $0.1 == .alone })
     else { return }
     var problem = corrected[position].2
     // A shorter standstill is no idle period.
     guard problem.episode.healer == nil,
-      clusterState.idlePeriods.awake(from: problem.episode.last, to: line.at)
+      cluster.idlePeriods.awake(from: problem.episode.last, to: line.at)
         <= ClusterConfRules.waiting + IdlePeriods.minDurationMs
     else { return }
     corrected.remove(at: position)
     problem.episode.healedAt = nil
-    confs[Int(line.node.rawValue)].problems[.alone] = problem
+    confs[line.node].problems[.alone] = problem
   }
 
   /// Records a node's member list and resolves the problems that it disproves.
   private mutating func list(
     _ members: [String], _ node: NodeID, _ citation: Citation, isOfStart: Bool
   ) {
-    let index = Int(node.rawValue)
     if let entry = members.first(where: { !MemberList.isReadable($0) }) {
       recordProblem(.unreadable, citation, entry)
       return
     }
     resolve(node, .unreadable, citation)
     if members.count > 1 { resolve(node, .alone, citation) }
-    if isOfStart || members.count > 1 { confs[index].emptyStart = nil }
+    if isOfStart || members.count > 1 { confs[node].emptyStart = nil }
     let members = Set(members.map { $0.contains(":") ? $0 : "\($0):8848" })
     // A node missing from its list logs that and adds itself at once. It repeats the list whenever a member changes
     // state.
-    if let unlisted = confs[index].problems[.main],
+    if let unlisted = confs[node].problems[.main],
       citation.at - unlisted.episode.last > Tolerance.sameMoment,
-      isOfStart || members != confs[index].members
+      isOfStart || members != confs[node].members
     {
       resolve(node, .main, citation)
     }
-    let former = confs[index].knownMembers
+    let former = confs[node].knownMembers
     if !former.isEmpty, former != members {
-      (confs[index].change, hasOutdatedList) = (citation, true)
+      (confs[node].change, hasOutdatedList) = (citation, true)
     }
-    confs[index].members = members
-    confs[index].source = citation
+    confs[node].members = members
+    confs[node].source = citation
   }
 
   private mutating func resolve(_ node: NodeID, _ variant: RuleVariant, _ citation: Citation?) {
-    guard var problem = confs[Int(node.rawValue)].problems.removeValue(forKey: variant) else {
-      return
-    }
+    guard var problem = confs[node].problems.removeValue(forKey: variant) else { return }
     problem.episode.healedAt = citation?.at ?? problem.episode.last
     problem.episode.healer = citation
     if (problem.episode.healedAt ?? problem.episode.last) - problem.episode.began >= settling {
@@ -174,47 +171,45 @@ struct ClusterConfRules: Detector {
   /// A configured list changes only with events that this detector receives; after that, a node may leave.
   var isIdle: Bool { !hasOutdatedList && confs.allSatisfy { $0.problems[.alone] == nil } }
 
-  private mutating func findDepartures(_ clusterState: ClusterState) {
-    for index in confs.indices.dropFirst() {
-      let node = NodeID(UInt16(index))
-      let departure = clusterState.departure(of: node)
-      guard let since = departure ?? clusterState.end(ofMembers: confs[index].knownMembers) else {
-        confs[index].hasLeft = false
+  private mutating func findDepartures(_ cluster: ClusterState) {
+    for node in confs.indices.dropFirst() {
+      let departure = cluster.membership.departure(of: node)
+      guard let since = departure ?? cluster.membership.end(ofMembers: confs[node].knownMembers)
+      else {
+        confs[node].hasLeft = false
         continue
       }
-      let lastSeen = clusterState.state(of: node).lastSeen ?? since
+      let lastSeen = cluster.nodes[node].lastSeen ?? since
       // A removed node that runs until the logs end still serves its clients. It logs each of its pre-votes.
-      let runsOn =
-        isFinished && departure != nil && clusterState.now - lastSeen <= Tolerance.preVoteGap
-      confs[index].hasLeft =
-        clusterState.retirement(of: node) != nil || lastSeen - since < settling && !runsOn
+      let runsOn = isFinished && departure != nil && cluster.now - lastSeen <= Tolerance.preVoteGap
+      confs[node].hasLeft =
+        cluster.history(of: node).retirement != nil || lastSeen - since < settling && !runsOn
     }
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    findDepartures(clusterState)
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    findDepartures(cluster)
     hasOutdatedList = hasOutdatedList && Set(confs.dropFirst().map(\.knownMembers)).count > 1
-    for index in confs.indices {
-      if confs[index].members.isEmpty, index > 0 {
-        let file = clusterState.membership.configuredList(of: NodeID(UInt16(index)))
-        if !file.isEmpty { confs[index].fileMembers = file }
+    for node in confs.indices {
+      if confs[node].members.isEmpty, !node.isNone {
+        let file = cluster.membership.configuredList(of: node)
+        if !file.isEmpty { confs[node].fileMembers = file }
       }
-      guard let alone = confs[index].problems[.alone], alone.episode.count > 1,
+      guard let alone = confs[node].problems[.alone], alone.episode.count > 1,
         second - alone.episode.last > ClusterConfRules.waiting
       else { continue }
-      resolve(NodeID(UInt16(index)), .alone, nil)
+      resolve(node, .alone, nil)
     }
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
+  mutating func finish(_ cluster: ClusterState) {
     isFinished = true
-    findDepartures(clusterState)
-    let lines = clusterState.servers.compactMap(clusterState.standalone).sorted { $0.at < $1.at }
+    findDepartures(cluster)
+    let lines = cluster.servers.compactMap { cluster.nodes[$0].standalone }.sorted { $0.at < $1.at }
     guard let last = lines.last else { return }
     sideBySide = lines.filter { line in
       let end =
-        clusterState.lastStop(of: line.node)?.at ?? clusterState.state(of: line.node).lastSeen
-        ?? line.at
+        cluster.nodes[line.node].lastStop?.at ?? cluster.nodes[line.node].lastSeen ?? line.at
       return end - last.at >= settling
     }
   }
@@ -223,24 +218,23 @@ struct ClusterConfRules: Detector {
 
   mutating func forget(_ retention: Retention) {
     corrected.removeAll { retention.drops($0.2.episode) }
-    for index in confs.indices {
-      confs[index].strangers = confs[index].strangers.filter { !retention.drops($0.value) }
+    for node in confs.indices {
+      confs[node].strangers = confs[node].strangers.filter { !retention.drops($0.value) }
     }
   }
 
   func findings(at now: Instant) -> [Finding] {
     var all = corrected.map { finding([$0], $1, $2, at: now) }
-    for index in confs.indices {
-      let node = NodeID(UInt16(index))
-      if let unreadable = confs[index].problems[.unreadable] {
+    for node in confs.indices {
+      if let unreadable = confs[node].problems[.unreadable] {
         all.append(finding([node], .unreadable, unreadable, at: now))
-      } else if let unlisted = confs[index].problems[.main] {
+      } else if let unlisted = confs[node].problems[.main] {
         all.append(finding([node], .main, unlisted, at: now))
-      } else if let alone = confs[index].problems[.alone],
+      } else if let alone = confs[node].problems[.alone],
         isFinished || alone.episode.last - alone.episode.began >= settling
       {
         all.append(finding([node], .alone, alone, at: now))
-      } else if let start = confs[index].emptyStart, start.last - start.began >= settling {
+      } else if let start = confs[node].emptyStart, start.last - start.began >= settling {
         all.append(finding([node], .starting, ClusterConfProblem(episode: start), at: now))
       }
     }
@@ -272,10 +266,10 @@ struct ClusterConfRules: Detector {
   /// Reports nodes whose member list differs from the majority; without a majority, all are reported.
   private func differing(except known: Set<NodeID>, at now: Instant) -> [Finding] {
     let comparable = confs.indices.filter {
-      !confs[$0].knownMembers.isEmpty && !confs[$0].hasLeft && !known.contains(NodeID(UInt16($0)))
+      !confs[$0].knownMembers.isEmpty && !confs[$0].hasLeft && !known.contains($0)
     }
     var counts: [Set<String>: Int] = [:]
-    for index in comparable { counts[confs[index].knownMembers, default: 0] += 1 }
+    for node in comparable { counts[confs[node].knownMembers, default: 0] += 1 }
     guard counts.count > 1 else { return [] }
     let usual = counts.filter { $0.value > 1 }.max {
       ($0.value, $1.key.sorted().joined()) < ($1.value, $0.key.sorted().joined())
@@ -307,7 +301,7 @@ struct ClusterConfRules: Detector {
     for source in sources.dropFirst() { episode.append(source) }
     let problem = ClusterConfProblem(
       episode: episode, detail: differences.sorted().joined(separator: ", "))
-    return [finding(odd.map { NodeID(UInt16($0)) }, .differing, problem, at: now)]
+    return [finding(odd, .differing, problem, at: now)]
   }
 
   /// Reports peers that act as members but are missing from the lists of the nodes they report to.
@@ -315,12 +309,12 @@ struct ClusterConfRules: Detector {
     except known: Set<NodeID>, announced: Set<String>, at now: Instant
   ) -> [Finding] {
     var found: [String: (nodes: [NodeID], episode: LogEpisode)] = [:]
-    for index in confs.indices where !known.contains(NodeID(UInt16(index))) {
-      for (peer, episode) in confs[index].strangers
+    for node in confs.indices where !known.contains(node) {
+      for (peer, episode) in confs[node].strangers
       where !announced.contains(peer) && episode.last - episode.began >= settling / 2 {
         let before = found[peer]
         found[peer] = (
-          (before?.nodes ?? []) + [NodeID(UInt16(index))],
+          (before?.nodes ?? []) + [node],
           before.map { $0.episode.began < episode.began ? $0.episode : episode } ?? episode
         )
       }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `raft-elections`: the leadership of a raft group moves repeatedly.
@@ -39,10 +40,10 @@ struct ElectionRules: UntimedDetector {
   private var open: [NameID: ElectionSeries] = [:]
   private var closed: [ElectionSeries] = []
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     // Starts and stops move leaders, and a rolling restart moves them all. A standalone node elects itself.
     guard event.kind == .raftBecameLeader, !event.name.isNone, event.groupSize != 1,
-      !clusterState.servers.contains(where: { isUnsettled($0, at: event.at, clusterState) })
+      !cluster.servers.contains(where: { isUnsettled($0, at: event.at, cluster) })
     else { return }
     let election = Citation(event)
     if var series = open.removeValue(forKey: event.name) {
@@ -57,7 +58,7 @@ struct ElectionRules: UntimedDetector {
       recent[event.name, default: []].filter { election.at - $0.at <= within } + [election]
     recent[event.name] = elections.count < minCount ? elections : nil
     guard elections.count >= minCount else { return }
-    var series = ElectionSeries(clusterState.names.text(event.name), elections[0])
+    var series = ElectionSeries(cluster.names.text(event.name), elections[0])
     for later in elections.dropFirst() { series.append(later) }
     open[event.name] = series
   }
@@ -65,10 +66,9 @@ struct ElectionRules: UntimedDetector {
   /// True if a node is starting or stopping.
   ///
   /// Without a "started" line, the first three minutes count as starting.
-  private func isUnsettled(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) -> Bool
-  {
-    guard clusterState.runsNormally(node, at: moment) else { return true }
-    let state = clusterState.state(of: node)
+  private func isUnsettled(_ node: NodeID, at moment: Instant, _ cluster: ClusterState) -> Bool {
+    guard cluster.runsNormally(node, at: moment) else { return true }
+    let state = cluster.nodes[node]
     guard state.started.isEmpty, let first = state.firstSeen else { return false }
     return moment < first + Tolerance.longestStart
   }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `raft-no-leader`: a raft group has lost its leader, or nodes cannot find one.
@@ -47,9 +48,9 @@ struct LeaderRules: Detector {
   private var groupText: [NameID: String] = [:]
   private var idlePeriods = IdlePeriods()
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     // The errors of a standalone node say why it does not elect itself.
-    guard clusterState.standalone(event.node) == nil, !clusterState.isAboutNewRaftGroup(event)
+    guard cluster.nodes[event.node].standalone == nil, !event.isAboutNewRaftGroup(in: cluster)
     else { return }
     if event.kind == .raftInitialized {
       initialized[event.node] = event.at
@@ -57,41 +58,41 @@ struct LeaderRules: Detector {
     }
     witnesses.insert(event.node)
     switch event.kind {
-    case .raftNoLeader, .voteRefused: lose(event, clusterState)
+    case .raftNoLeader, .voteRefused: lose(event, cluster)
     case .raftStepDown:
       // A candidate that gives up, or a follower that lost its leader, speaks for itself only.
       guard event.hasLostMajority, !event.name.isNone else { return }
       // An old leader that was cut off steps down after the others elected a new one.
-      if let leader = clusterState.leaders.elected[event.name], leader != event.node { return }
-      lose(event, clusterState)
+      if let leader = cluster.leaders.elected[event.name], leader != event.node { return }
+      lose(event, cluster)
     case .raftBecameLeader, .raftLeader, .raftLogEmpty:
       // An event that arrived too late for the merged timeline does not retract a finding.
       if event.flags.contains(.late) { return }
 
-      heal(event.name, by: event, clusterState)
+      heal(event.name, by: event, cluster)
       // "Failed to join" names no group, and is logged again if another one has no leader.
-      if lost[.none]?.isOld == false { heal(.none, by: event, clusterState) }
+      if lost[.none]?.isOld == false { heal(.none, by: event, cluster) }
     default: break
     }
   }
 
-  private mutating func heal(_ group: NameID, by event: Event, _ clusterState: ClusterState) {
+  private mutating func heal(_ group: NameID, by event: Event, _ cluster: ClusterState) {
     guard var loss = lost[group], event.at > loss.episode.began else { return }
     // Every election raises the term, so with the same one the group had its leader all along.
     guard loss.term == 0 || loss.term != event.a else { return lost[group] = nil }
     loss.episode.heal(by: Citation(event))
-    close(group, loss, clusterState)
+    close(group, loss, cluster)
   }
 
-  private mutating func lose(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func lose(_ event: Event, _ cluster: ClusterState) {
     // A node that has just begun its groups knows no leader yet, even if no other line shows its start.
     let isNew =
       !event.isRepeated && event.kind == .raftNoLeader
       && initialized[event.node].map { event.at - $0 <= Tolerance.longestStart } == true
-    let isFelt = !isNew && clusterState.runsNormally(event.node, at: event.at)
-    if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
+    let isFelt = !isNew && cluster.runsNormally(event.node, at: event.at)
+    if groupText[event.name] == nil { groupText[event.name] = cluster.names.text(event.name) }
     var loss = LeaderLoss(episode: LogEpisode(Citation(event)))
-    if !event.name.isNone { loss.term = clusterState.leaders.terms[event.name] ?? 0 }
+    if !event.name.isNone { loss.term = cluster.leaders.terms[event.name] ?? 0 }
     // Lines from a much earlier start are unrelated.
     if let held = lost[event.name], held.isFelt || event.at - held.episode.last <= quiet {
       loss = held
@@ -100,7 +101,7 @@ struct LeaderRules: Detector {
     if isFelt { loss.isFelt = true }
     loss.isOld = event.log == .namingRaft && event.name.isNone
     if event.kind == .voteRefused {
-      loss.refusers.insert(clusterState.names.text(event.peer))
+      loss.refusers.insert(cluster.names.text(event.peer))
       loss.status = event.a
       loss.recordSearch(event)
     } else if event.kind == .raftNoLeader, event.isRepeated {
@@ -111,12 +112,12 @@ struct LeaderRules: Detector {
     lost[event.name] = loss
   }
 
-  private mutating func close(_ group: NameID, _ loss: LeaderLoss, _ clusterState: ClusterState) {
+  private mutating func close(_ group: NameID, _ loss: LeaderLoss, _ cluster: ClusterState) {
     lost[group] = nil
     guard let end = loss.episode.healedAt, isReportable(loss),
-      judges(witnessCount: witnessCount(clusterState), clusterState)
+      judges(witnessCount: witnessCount(cluster), cluster)
     else { return }
-    let leaderless = clusterState.idlePeriods.awake(from: loss.episode.began, to: end)
+    let leaderless = cluster.idlePeriods.awake(from: loss.episode.began, to: end)
     guard leaderless >= self.leaderless else { return }
     closed.append((groupText[group] ?? "", loss, leaderless))
   }
@@ -131,25 +132,25 @@ struct LeaderRules: Detector {
     return loss.isFelt && (loss.isGroupWide || searching * 2 > witnesses.count - formerWitnesses)
   }
 
-  private func judges(witnessCount: Int, _ clusterState: ClusterState) -> Bool {
-    witnessCount * 2 > clusterState.readMemberCount(at: clusterState.now)
+  private func judges(witnessCount: Int, _ cluster: ClusterState) -> Bool {
+    witnessCount * 2 > cluster.membership.readMemberCount(at: cluster.now)
   }
 
-  private func witnessCount(_ clusterState: ClusterState) -> Int {
-    witnesses.count { clusterState.wasMember($0, at: clusterState.now) }
+  private func witnessCount(_ cluster: ClusterState) -> Int {
+    witnesses.count { cluster.membership.wasMember($0, at: cluster.now) }
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    let count = witnessCount(clusterState)
-    isJudged = judges(witnessCount: count, clusterState)
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    let count = witnessCount(cluster)
+    isJudged = judges(witnessCount: count, cluster)
     formerWitnesses = witnesses.count - count
-    isAlone = count * 2 <= clusterState.memberCount(at: second)
+    isAlone = count * 2 <= cluster.membership.memberCount(at: second)
     guard !lost.isEmpty else { return }
-    idlePeriods = clusterState.idlePeriods
+    idlePeriods = cluster.idlePeriods
     let over = lost.filter { !$0.value.isGroupWide && second - $0.value.episode.last > quiet }
     for (group, var loss) in over.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
       loss.episode.healedAt = loss.episode.last
-      close(group, loss, clusterState)
+      close(group, loss, cluster)
     }
   }
 

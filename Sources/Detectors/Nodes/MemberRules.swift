@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
@@ -37,14 +38,14 @@ struct MemberRules: EpisodeDetector {
   private var peersByAddress: [String: Int] = [:]
   private var peersByName = IDMap<NameID, Int>()
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
-    case .healthyListChanged: listChanged(event, clusterState)
-    case .nodeStopping: excuseLosses(before: event, clusterState)
+    case .healthyListChanged: listChanged(event, cluster)
+    case .nodeStopping: excuseLosses(before: event, cluster)
     case .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled:
       guard !event.peer.isNone else { return }
-      let peer = peer(named: event.peer, clusterState)
-      let isNoise = isNoise(event, clusterState, peer, owner: clusterState.node(of: event.peer))
+      let peer = peer(named: event.peer, cluster)
+      let isNoise = isNoise(event, cluster, peer, owner: cluster.node(of: event.peer))
       // The other two lines come from releases that use gRPC for what failed.
       let isReport = event.kind == .memberReportFailed
       let port: MemberPort = isReport && event.name.isNone ? .main : .sync
@@ -55,9 +56,9 @@ struct MemberRules: EpisodeDetector {
     }
   }
 
-  private mutating func peer(named name: NameID, _ clusterState: ClusterState) -> Int {
+  private mutating func peer(named name: NameID, _ cluster: ClusterState) -> Int {
     if let known = peersByName[name] { return known }
-    let index = peer(at: clusterState.names.text(name))
+    let index = peer(at: cluster.names.text(name))
     peersByName[name] = index
     return index
   }
@@ -73,31 +74,29 @@ struct MemberRules: EpisodeDetector {
 
   /// True if either side is starting or stopping; `owner` is the node that has the peer's address now.
   private mutating func isNoise(
-    _ event: Event, _ clusterState: ClusterState, _ peer: Int, owner: NodeID?
+    _ event: Event, _ cluster: ClusterState, _ peer: Int, owner: NodeID?
   ) -> Bool {
     if let owner { peers[peer].node = owner }
-    if !clusterState.runsNormally(event.node, at: event.at) { return true }
+    if !cluster.runsNormally(event.node, at: event.at) { return true }
     guard let node = peers[peer].node else { return false }
-    return !clusterState.runsNormally(node, at: event.at)
-      && clusterState.restarts(of: node).count < 2
+    return !cluster.runsNormally(node, at: event.at) && cluster.nodes[node].restarts.count < 2
   }
 
-  private mutating func listChanged(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func listChanged(_ event: Event, _ cluster: ClusterState) {
     guard !event.flags.contains(.same) else { return }
-    let now = Set(clusterState.membership.list(of: event.node))
+    let now = Set(cluster.membership.list(of: event.node))
     // Use the line's old list: the list may have changed without being logged, as at a start.
-    let before = Set(MemberList.addresses(clusterState.names.text(event.other)))
+    let before = Set(MemberList.addresses(cluster.names.text(event.other)))
     // The only member of a list is the node itself, which 1.x drops when its machine wakes.
-    let configured = clusterState.membership.configuredList(of: event.node).map(
-      MemberPort.main.address)
+    let configured = cluster.membership.configuredList(of: event.node).map(MemberPort.main.address)
     for peer in before.subtracting(now).sorted() where before.count > 1 {
       // A member that an operator has removed is not lost. A list that lacks a healthy member is out of date.
       if !configured.isEmpty, !configured.contains(peer), now.allSatisfy(configured.contains) {
         continue
       }
       let pair = NodeAndPeer(node: event.node, peer: self.peer(at: peer))
-      let isNoise = isNoise(event, clusterState, pair.peer, owner: clusterState.node(of: peer))
-      let isAtBeginning = isNoise && isBeginning(event, clusterState, peer)
+      let isNoise = isNoise(event, cluster, pair.peer, owner: cluster.node(of: peer))
+      let isAtBeginning = isNoise && isBeginning(event, cluster, peer)
       failed(pair, event, isNoise: isNoise) { loss in
         loss.byList = true
         loss.listChanges += 1
@@ -121,10 +120,11 @@ struct MemberRules: EpisodeDetector {
   /// Excuses the losses that a node logged just before its own shutdown, since nodes are often stopped together.
   ///
   /// The logs of a known peer would have shown an earlier stop.
-  private mutating func excuseLosses(before stop: Event, _ clusterState: ClusterState) {
+  private mutating func excuseLosses(before stop: Event, _ cluster: ClusterState) {
     for (pair, episode, _) in episodes.open.values where pair.node == stop.node {
       let isRead = peers[pair.peer].node != nil
-      let window = isRead ? clusterState.tolerance(at: stop.at).firstFailure : Tolerance.longestStop
+      let window =
+        isRead ? cluster.membership.tolerance(at: stop.at).firstFailure : Tolerance.longestStop
       guard stop.at - episode.began <= window else { continue }
       episodes.open[pair]?.note.failureCount = 0
       episodes.open[pair]?.note.wasDroppedFromList = false
@@ -132,11 +132,10 @@ struct MemberRules: EpisodeDetector {
   }
 
   /// True if no start or stop of the node or its peer is known, so that the log merely begins here.
-  private func isBeginning(_ event: Event, _ clusterState: ClusterState, _ peer: String) -> Bool {
-    let state = clusterState.state(of: event.node)
+  private func isBeginning(_ event: Event, _ cluster: ClusterState, _ peer: String) -> Bool {
+    let state = cluster.nodes[event.node]
     guard state.processStart == .distantPast, state.stopping.isEmpty else { return false }
-    return clusterState.node(of: peer).map { clusterState.runsNormally($0, at: event.at) }
-      ?? true
+    return cluster.node(of: peer).map { cluster.runsNormally($0, at: event.at) } ?? true
   }
 
   /// Records a failure to reach a peer, even during a start, since it may continue afterwards.
@@ -159,11 +158,11 @@ struct MemberRules: EpisodeDetector {
     lost.wasDroppedFromList || lost.failureCount >= minCount
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    let maxGapMs = maxGapMs + clusterState.tolerance(at: second).extraDetection
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    let maxGapMs = maxGapMs + cluster.membership.tolerance(at: second).extraDetection
     for (pair, _, lost) in episodes.open.values where lost.byList && lost.failureCount <= 1 {
-      let hasLeft = peers[pair.peer].node.flatMap(clusterState.departure) != nil
-      if hasLeft || clusterState.hasRemoved(address(pair), on: pair.node) {
+      let hasLeft = peers[pair.peer].node.flatMap(cluster.membership.departure) != nil
+      if hasLeft || cluster.quietDrops.hasRemoved(address(pair), on: pair.node, cluster) {
         episodes.close(pair, minCount: .max)
       }
     }
@@ -175,7 +174,7 @@ struct MemberRules: EpisodeDetector {
     }
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
+  mutating func finish(_ cluster: ClusterState) {
     // After a real start the member would soon have returned.
     for (pair, _, lost) in episodes.open.values where lost.isAtBeginning {
       episodes.open[pair]?.note.wasDroppedFromList = true

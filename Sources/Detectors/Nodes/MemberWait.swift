@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Recognises the raft lines of a node that has started before the other members.
@@ -20,19 +21,19 @@ struct MemberWait: Sendable {
   }
   private var starts: [NodeID: Start] = [:]
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard let began = clusterState.state(of: event.node).raftStart else { return }
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    guard let began = cluster.nodes[event.node].raftStart else { return }
     if starts[event.node]?.at != began { starts[event.node] = Start(at: began) }
     switch event.kind {
     case .raftLeader, .raftBecameLeader:
       starts[event.node]?.ledGroups.insert(event.name)
     case .memberReportFailed, .memberUnhealthy, .portUnanswered:
       guard !event.peer.isNone else { return }
-      starts[event.node]?.misses[RaftRules.host(clusterState.names.text(event.peer))] = event.at
+      starts[event.node]?.misses[RaftRules.host(cluster.names.text(event.peer))] = event.at
     case .raftRpcFailed:
       guard !event.peer.isNone, let start = starts[event.node] else { return }
-      let host = RaftRules.host(clusterState.names.text(event.peer))
-      if let last = start.unanswered[host] ?? clusterState.state(of: event.node).firstLeader,
+      let host = RaftRules.host(cluster.names.text(event.peer))
+      if let last = start.unanswered[host] ?? cluster.nodes[event.node].firstLeader,
         event.at - last <= Tolerance.raftErrorGap
       {
         starts[event.node]?.unanswered[host] = event.at
@@ -42,19 +43,19 @@ struct MemberWait: Sendable {
   }
 
   /// True for a pre-vote of a node that has had no leader since its start, while too few members run to elect one.
-  func awaitsMajority(_ preVote: Event, _ clusterState: ClusterState) -> Bool {
+  func awaitsMajority(_ preVote: Event, _ cluster: ClusterState) -> Bool {
     guard let start = starts[preVote.node], !start.ledGroups.contains(preVote.name) else {
       return false
     }
     let now = preVote.at
-    let size = max(2, clusterState.memberCount(at: now))
-    let peers = clusterState.servers.filter {
-      $0 != preVote.node && clusterState.wasMember($0, at: now)
+    let size = max(2, cluster.membership.memberCount(at: now))
+    let peers = cluster.servers.filter {
+      $0 != preVote.node && cluster.membership.wasMember($0, at: now)
     }
-    let running = peers.map { isRunning($0, at: now, clusterState) }
+    let running = peers.map { isRunning($0, at: now, cluster) }
     if 2 * (1 + running.count { $0 == true }) > size { return false }
     if 2 * (size - running.count { $0 == false }) <= size { return true }
-    guard clusterState.coverage.has(.nacosCluster, on: preVote.node) else {
+    guard cluster.coverage.has(.nacosCluster, on: preVote.node) else {
       return now - start.at <= Self.patienceMs
     }
     let missed = start.misses.values.count { now - $0 <= Tolerance.recovery }
@@ -62,24 +63,23 @@ struct MemberWait: Sendable {
   }
 
   /// True for a failed request of the first leader to a member that does not seem to run yet.
-  func awaitsPeer(_ failure: Event, _ clusterState: ClusterState) -> Bool {
-    let host = RaftRules.host(clusterState.names.text(failure.peer))
+  func awaitsPeer(_ failure: Event, _ cluster: ClusterState) -> Bool {
+    let host = RaftRules.host(cluster.names.text(failure.peer))
     guard let start = starts[failure.node], start.unanswered[host] == failure.at else {
       return false
     }
-    guard clusterState.coverage.has(.nacosCluster, on: failure.node) else {
+    guard cluster.coverage.has(.nacosCluster, on: failure.node) else {
       return failure.at - start.at <= Self.patienceMs
     }
     return start.misses[host].map { failure.at - $0 <= Tolerance.recovery } ?? false
   }
 
   /// Nil if the logs of the node begin later, and would not show its start.
-  private func isRunning(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) -> Bool?
-  {
-    let state = clusterState.state(of: node)
+  private func isRunning(_ node: NodeID, at moment: Instant, _ cluster: ClusterState) -> Bool? {
+    let state = cluster.nodes[node]
     guard state.firstSeen != nil else {
-      return clusterState.coverage.has(.nacos, on: node) ? false : nil
+      return cluster.coverage.has(.nacos, on: node) ? false : nil
     }
-    return state.lastStop == nil && clusterState.runsNormally(node, at: moment)
+    return state.lastStop == nil && cluster.runsNormally(node, at: moment)
   }
 }

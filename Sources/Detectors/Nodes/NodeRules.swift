@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// Detects `node-silent` (a node's logs stop while its peers' continue) and `node-restarted`.
@@ -46,7 +47,7 @@ package struct NodeRules: Detector {
     var lastSilence: Int?
 
     mutating func recordMiss(at moment: Instant) {
-      if let missed, missed >= (last?.at ?? .distantPast) - Tolerance.sameMoment { return }
+      if let missed, !last.happened(after: missed + Tolerance.sameMoment) { return }
       missed = moment
     }
 
@@ -78,103 +79,96 @@ package struct NodeRules: Detector {
       }
     }
   }
-  private var lives: [NodeActivity] = []
+  private var lives = NodeTable<NodeActivity>()
   /// Each node's restarts, kept apart so that reading from `lives` needs no reference counting.
-  private var restarts: [[Citation]] = []
+  private var restarts = NodeTable<[Citation]>()
   private var silences: [SilentPeriod] = []
 
   mutating func prepare(nodeCount: Int) {
-    lives = Array(repeating: NodeActivity(), count: nodeCount + 1)
-    restarts = Array(repeating: [], count: nodeCount + 1)
+    lives = NodeTable(repeating: NodeActivity(), nodeCount: nodeCount)
+    restarts = NodeTable(repeating: [], nodeCount: nodeCount)
   }
 
-  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    let index = Int(event.node.rawValue)
-    recordUnreachablePeer(event, clusterState)
-    if lives[index].recordOrdinary(event, ordinary) { return }
+  package mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    let node = event.node
+    recordUnreachablePeer(event, cluster)
+    if lives[node].recordOrdinary(event, ordinary) { return }
     let citation = Citation(event)
     // An event that arrived too late for the merged timeline may add to findings but not retract them.
-    let isLate = event.flags.contains(.late) && lives[index].silent != nil
-    if let last = lives[index].last, let onset = lives[index].silent, event.at > last.at, !isLate {
-      lives[index].silent = nil
-      if !Self.isCommonSleep(from: onset.since.at, to: event.at, clusterState) {
-        let wasMissed = wasMissed(lives[index], since: onset.since)
-        lives[index].lastSilence = silences.count
+    let isLate = event.flags.contains(.late) && lives[node].silent != nil
+    if let last = lives[node].last, let onset = lives[node].silent, event.at > last.at, !isLate {
+      lives[node].silent = nil
+      if !Self.isCommonSleep(from: onset.since.at, to: event.at, cluster) {
+        let wasMissed = wasMissed(lives[node], since: onset.since)
+        lives[node].lastSilence = silences.count
         silences.append(
           SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
-        silences[silences.count - 1].record(in: clusterState.interruptions)
+        silences[silences.count - 1].record(in: cluster.interruptions)
       }
     }
-    if !isLate, citation.at >= lives[index].last?.at ?? .distantPast {
-      lives[index].last = citation
+    if !isLate, !lives[node].last.happened(after: citation.at) {
+      lives[node].last = citation
     }
   }
 
   /// True if all nodes slept for nearly the whole silence; their last and first lines are some seconds apart.
-  private static func isCommonSleep(from: Instant, to: Instant, _ clusterState: ClusterState)
-    -> Bool
-  {
-    guard let sleep = clusterState.sleep(before: to) else { return false }
+  private static func isCommonSleep(from: Instant, to: Instant, _ cluster: ClusterState) -> Bool {
+    guard let sleep = cluster.sleep(before: to) else { return false }
     return sleep.upperBound - sleep.lowerBound > NodeProblemFinder.plannedMs
       && abs(sleep.lowerBound - from) <= IdlePeriods.minDurationMs
   }
 
   /// Skipped pushes must not look like a longer gap than the node has had.
   mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
-    let index = Int(push.node.rawValue)
-    repeats.spanMs = min(repeats.spanMs, lives[index].longest)
-    return lives[index].silent == nil
+    let node = push.node
+    repeats.spanMs = min(repeats.spanMs, lives[node].longest)
+    return lives[node].silent == nil
   }
 
-  package mutating func finish(_ clusterState: ClusterState) {
-    for index in lives.indices.dropFirst() {
-      restarts[index] = clusterState.restarts(of: NodeID(UInt16(index)))
+  package mutating func finish(_ cluster: ClusterState) {
+    for node in lives.indices.dropFirst() {
+      restarts[node] = cluster.nodes[node].restarts
     }
   }
 
-  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  package mutating func advance(to second: Instant, _ cluster: ClusterState) {
     if let silence = silences.last, !silence.onset.wouldShowPartition {
-      lives[Int(silence.node.rawValue)].hasLaterPartitionLog = clusterState.coverage.showsPartition(
+      lives[silence.node].hasLaterPartitionLog = cluster.coverage.showsPartition(
         on: silence.node, at: second)
     }
-    for index in 1..<max(lives.count, 1) {
-      let node = NodeID(UInt16(index))
-      restarts[index] = clusterState.restarts(of: node)
-      if !lives[index].hasAccessLog, clusterState.coverage.has(.access, on: node) {
-        lives[index].hasAccessLog = true
+    for node in lives.indices.dropFirst() {
+      restarts[node] = cluster.nodes[node].restarts
+      if !lives[node].hasAccessLog, cluster.coverage.has(.access, on: node) {
+        lives[node].hasAccessLog = true
         for position in silences.indices where silences[position].node == node {
           silences[position].precedesAccessLog =
-            clusterState.coverage.shows(
+            cluster.coverage.shows(
               .access, on: node, at: silences[position].until.at, proof: .start) == .beginsLater
         }
       }
-      if lives[index].lastSilence != nil, !lives[index].hasLaterWitness {
-        lives[index].hasLaterWitness = hasWitness(node, clusterState)
+      if lives[node].lastSilence != nil, !lives[node].hasLaterWitness {
+        lives[node].hasLaterWitness = hasWitness(node, cluster)
       }
-      guard second - (lives[index].last?.at ?? second) > minSilenceMs else { continue }
-      guard lives[index].silent == nil, let last = lives[index].last,
-        clusterState.lastStop(of: node) == nil, second - last.at > limit(lives[index])
+      guard second - (lives[node].last?.at ?? second) > minSilenceMs else { continue }
+      guard lives[node].silent == nil, let last = lives[node].last,
+        cluster.nodes[node].lastStop == nil, second - last.at > limit(lives[node])
       else { continue }
-      tolerance = clusterState.tolerance(at: last.at)
+      tolerance = cluster.membership.tolerance(at: last.at)
       // A silence counts only if the peers kept logging.
       let others = lives.indices.contains {
-        $0 != index && $0 > 0
-          && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index])
-            - Tolerance.sameRequest
+        $0 != node && !$0.isNone
+          && lives[$0].last.happened(after: last.at + limit(lives[node]) - Tolerance.sameRequest)
       }
-      guard others, !isResuming(lives[index], since: last, at: second, clusterState) else {
-        continue
-      }
-      let state = clusterState.state(of: node)
+      guard others, !isResuming(lives[node], since: last, at: second, cluster) else { continue }
+      let state = cluster.nodes[node]
       // Silence and unreachability during a start are part of that start.
       let wasStarting =
         state.starting != nil
         || state.started.last.map { last.at - $0.at <= Tolerance.afterStart } ?? false
-      lives[index].silent = SilenceOnset(
-        since: last, wasStarting: wasStarting,
-        hasRhythm: hasRhythm(node, at: last.at, clusterState),
-        hasWitness: hasWitness(node, clusterState),
-        wouldShowPartition: clusterState.coverage.showsPartition(on: node, at: last.at))
+      lives[node].silent = SilenceOnset(
+        since: last, wasStarting: wasStarting, hasRhythm: hasRhythm(node, at: last.at, cluster),
+        hasWitness: hasWitness(node, cluster),
+        wouldShowPartition: cluster.coverage.showsPartition(on: node, at: last.at))
     }
   }
 
@@ -182,11 +176,11 @@ package struct NodeRules: Detector {
   ///
   /// Machines do not wake from sleep at the same moment.
   private func isResuming(
-    _ life: NodeActivity, since last: Citation, at second: Instant, _ clusterState: ClusterState
+    _ life: NodeActivity, since last: Citation, at second: Instant, _ cluster: ClusterState
   )
     -> Bool
   {
-    let awakeMs = clusterState.idlePeriods.awake(from: last.at, to: second)
+    let awakeMs = cluster.idlePeriods.awake(from: last.at, to: second)
     return awakeMs < min(second - last.at, Tolerance.longestStart) && !wasMissed(life, since: last)
   }
 
@@ -194,8 +188,8 @@ package struct NodeRules: Detector {
   ///
   /// These are the access log and the connection check logs. If they were truncated, silence in the other logs means
   /// nothing.
-  private func hasRhythm(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) -> Bool {
-    let coverage = clusterState.coverage
+  private func hasRhythm(_ node: NodeID, at moment: Instant, _ cluster: ClusterState) -> Bool {
+    let coverage = cluster.coverage
     let regular = ([.remote] + Coverage.connectionCheckLogs).filter {
       coverage.isRegular($0, on: node)
     }
@@ -205,11 +199,11 @@ package struct NodeRules: Detector {
   }
 
   /// True if another node has a log that records unreachable peers.
-  private func hasWitness(_ node: NodeID, _ clusterState: ClusterState) -> Bool {
-    clusterState.servers.contains { other in
+  private func hasWitness(_ node: NodeID, _ cluster: ClusterState) -> Bool {
+    cluster.servers.contains { other in
       other != node
         && [.nacosCluster, .namingServer, .protocolDistro, .alipayJraft].contains {
-          clusterState.coverage.has($0, on: other)
+          cluster.coverage.has($0, on: other)
         }
     }
   }
@@ -217,33 +211,26 @@ package struct NodeRules: Detector {
   /// Records events that show a peer as unreachable.
   ///
   /// Peers log a paused or dead node within seconds (docs/contributing/nacos.md, Members), but not one whose log merely ends.
-  private mutating func recordUnreachablePeer(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func recordUnreachablePeer(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
     case .memberReportFailed, .memberUnhealthy, .distroSyncCancelled, .distroSyncFailed,
       .distroVerifyCancelled, .forwardFailed, .raftRpcFailed, .distroEnd:
       if event.kind == .distroEnd, event.flags.contains(.ok) { return }
-      guard !event.peer.isNone,
-        let node = clusterState.node(of: event.peer)
-      else {
-        return
-      }
-      miss(node, at: event.at, clusterState)
+      guard !event.peer.isNone, let node = cluster.node(of: event.peer) else { return }
+      miss(node, at: event.at, cluster)
     case .healthyListChanged where event.dropsMember:
-      let list = clusterState.membership.list(of: event.node).compactMap {
-        clusterState.node(of: $0)
-      }
-      for node in clusterState.servers where node != event.node && !list.contains(node) {
-        miss(node, at: event.at, clusterState)
+      let list = cluster.membership.list(of: event.node).compactMap { cluster.node(of: $0) }
+      for node in cluster.servers where node != event.node && !list.contains(node) {
+        miss(node, at: event.at, cluster)
       }
     default: break
     }
   }
 
   /// Records that a peer failed to reach `node`, which shows that the node itself was silent, not just its log.
-  private mutating func miss(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) {
-    let slot = Int(node.rawValue)
-    lives[slot].recordMiss(at: moment)
-    guard let index = lives[slot].lastSilence else { return }
+  private mutating func miss(_ node: NodeID, at moment: Instant, _ cluster: ClusterState) {
+    lives[node].recordMiss(at: moment)
+    guard let index = lives[node].lastSilence else { return }
     let since = silences[index].onset.since.at
 
     guard
@@ -251,10 +238,10 @@ package struct NodeRules: Detector {
         + NacosTiming.reportTimeout
     else { return }
     // If the node has stopped since, the failure is due to the stop.
-    let stops = clusterState.lastStop(of: node).map { $0.at >= since } ?? false
+    let stops = cluster.nodes[node].lastStop.map { $0.at >= since } ?? false
     guard !stops, !silences[index].wasMissed else { return }
     silences[index].wasMissed = true
-    silences[index].record(in: clusterState.interruptions)
+    silences[index].record(in: cluster.interruptions)
   }
 
   private func wasMissed(_ life: NodeActivity, since: Citation) -> Bool {
@@ -294,8 +281,8 @@ package struct NodeRules: Detector {
 
   mutating func forget(_ retention: Retention) {
     silences.removeAll { retention.drops(from: $0.onset.since, to: $0.until) }
-    for index in lives.indices {
-      lives[index].lastSilence = silences.lastIndex { Int($0.node.rawValue) == index }
+    for node in lives.indices {
+      lives[node].lastSilence = silences.lastIndex { $0.node == node }
     }
   }
 
@@ -304,26 +291,26 @@ package struct NodeRules: Detector {
     for silence in silences where silence.wasMissed || silence.onset.hasRhythm {
       // The logs that would show a partition begin after the silence, so they may have been truncated.
       if silence.wasMissed, !silence.onset.wouldShowPartition,
-        lives[Int(silence.node.rawValue)].hasLaterPartitionLog
+        lives[silence.node].hasLaterPartitionLog
       {
         continue
       }
       // The node's only continuous log begins later: `tail` cut off its records from this period.
       if !silence.onset.hasRhythm, silence.precedesAccessLog { continue }
       // Without peer logs to check, assume that a pause in the log was a pause of the node.
-      let hasWitness = silence.onset.hasWitness || lives[Int(silence.node.rawValue)].hasLaterWitness
+      let hasWitness = silence.onset.hasWitness || lives[silence.node].hasLaterWitness
       var one = finding(
         silence.node, silence.onset, until: silence.until.at,
         wasMissed: silence.wasMissed || !hasWitness, ender: silence.until)
       if !silence.wasMissed { one.verdict = .likely }
       all.append(one)
     }
-    for index in lives.indices {
-      guard let onset = lives[index].silent else { continue }
-      let missed = wasMissed(lives[index], since: onset.since)
+    for node in lives.indices {
+      guard let onset = lives[node].silent else { continue }
+      let missed = wasMissed(lives[node], since: onset.since)
       guard missed || onset.hasRhythm else { continue }
       let until = max(now, onset.since.at)
-      all.append(finding(NodeID(UInt16(index)), onset, until: until, wasMissed: missed, ender: nil))
+      all.append(finding(node, onset, until: until, wasMissed: missed, ender: nil))
     }
     return all
   }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `peers-refuse`: a node rejects another node's internal requests.
@@ -19,19 +20,17 @@ struct PeerRules: EpisodeDetector, UntimedDetector {
   }
   var episodes = EpisodeTracker<SenderAndReceiver, PeerRefusal>("refused-peers")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     // A node says itself that a peer showed the wrong identity (`AuthFilter`, 1.4.1–2.4.3).
     if event.kind == .identityRefused {
-      let from = clusterState.node(of: event.peer)
+      let from = cluster.node(of: event.peer)
       refuse(event, from: from, status: 403, isData: true)
       return
     }
     let isRefused = event.status == 401 || event.status == 403
     guard event.kind == .peerRequest, isRefused || !episodes.open.isEmpty else { return }
     let sender = event.peer.isNone ? event.name : event.peer
-    let from =
-      clusterState.node(of: sender)
-      ?? clusterState.node(of: event.name)
+    let from = cluster.node(of: sender) ?? cluster.node(of: event.name)
     if isRefused {
       refuse(event, from: from, status: Int64(event.status), isData: event.peerRequest.carriesData)
     } else if event.status == 200, !event.flags.contains(.late), let from {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `raft-group-stuck`: one node does not follow a raft group that the others follow.
@@ -41,14 +42,14 @@ struct RaftRules: Detector {
   private var wait = MemberWait()
   private var standalone: Set<NodeID> = []
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard !clusterState.isAboutNewRaftGroup(event) else { return }
-    wait.observe(event, clusterState)
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    guard !event.isAboutNewRaftGroup(in: cluster) else { return }
+    wait.observe(event, cluster)
     switch event.kind {
-    case .raftPreVote: preVote(event, clusterState)
+    case .raftPreVote: preVote(event, cluster)
     case .raftPreVoteIgnored:
-      let peer = clusterState.names.text(event.peer)
-      if let node = clusterState.node(of: peer) {
+      let peer = cluster.names.text(event.peer)
+      if let node = cluster.node(of: peer) {
         let key = GroupOnNode(node: node, group: event.name)
         ignored[key] = Citation(event)
         prevotes.open[key]?.note = Citation(event)
@@ -60,10 +61,10 @@ struct RaftRules: Detector {
     case .raftBecameLeader, .raftLeader:
       // An event that arrived too late for the merged timeline does not retract a finding.
       if !event.flags.contains(.late) { heal(event) }
-    case .raftRpcFailed: fail(event, clusterState)
+    case .raftRpcFailed: fail(event, cluster)
     case .memberReportFailed, .memberUnhealthy, .portUnanswered:
       guard !silent.open.isEmpty else { return }
-      let host = RaftRules.host(clusterState.names.text(event.peer))
+      let host = RaftRules.host(cluster.names.text(event.peer))
       for line in silent.open.keys where RaftRules.host(line.peer) == host {
         silent.open[line]?.note = true
       }
@@ -71,14 +72,14 @@ struct RaftRules: Detector {
     }
   }
 
-  private mutating func preVote(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func preVote(_ event: Event, _ cluster: ClusterState) {
     // A standalone node has no leader to follow: its errors say why it does not elect itself.
-    guard clusterState.runsNormally(event.node, at: event.at),
-      clusterState.standalone(event.node) == nil, !wait.awaitsMajority(event, clusterState)
+    guard cluster.runsNormally(event.node, at: event.at),
+      cluster.nodes[event.node].standalone == nil, !wait.awaitsMajority(event, cluster)
     else { return }
-    if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
+    if groupText[event.name] == nil { groupText[event.name] = cluster.names.text(event.name) }
     if ports[event.node] == nil {
-      ports[event.node] = RaftRules.port(clusterState.names.text(event.peer))
+      ports[event.node] = RaftRules.port(cluster.names.text(event.peer))
     }
     let key = GroupOnNode(node: event.node, group: event.name)
     prevotes.extend(key, Citation(event), or: ignored[key])
@@ -101,15 +102,13 @@ struct RaftRules: Detector {
 
   // MARK: peers that do not answer
 
-  private mutating func fail(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.peer.isNone, clusterState.runsNormally(event.node, at: event.at),
-      !wait.awaitsPeer(event, clusterState)
+  private mutating func fail(_ event: Event, _ cluster: ClusterState) {
+    guard !event.peer.isNone, cluster.runsNormally(event.node, at: event.at),
+      !wait.awaitsPeer(event, cluster)
     else { return }
-    let line = LeaderAndPeer(node: event.node, peer: clusterState.names.text(event.peer))
+    let line = LeaderAndPeer(node: event.node, peer: cluster.names.text(event.peer))
     // The peer's own raft log is better evidence.
-    if let node = clusterState.node(of: line.peer),
-      clusterState.coverage.has(.alipayJraft, on: node)
-    {
+    if let node = cluster.node(of: line.peer), cluster.coverage.has(.alipayJraft, on: node) {
       return
     }
     silent.extend(line, Citation(event), or: false)
@@ -124,13 +123,13 @@ struct RaftRules: Detector {
   }
 
   /// A start that shows the mode may come only after the pre-votes of an earlier process.
-  mutating func finish(_ clusterState: ClusterState) {
-    standalone = Set(clusterState.servers.filter { clusterState.standalone($0) != nil })
+  mutating func finish(_ cluster: ClusterState) {
+    standalone = Set(cluster.servers.filter { cluster.nodes[$0].standalone != nil })
   }
 
   var isIdle: Bool { prevotes.open.isEmpty && silent.open.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     prevotes.closeSilent(at: second, maxGapMs: quiet, minCount: minCount, isHealthy: true)
     for (line, silence) in silent.open
     where second - silence.episode.last > Tolerance.raftErrorGap {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `node-slow`: a node is starved of CPU and runs its 3 s timer tasks late.
@@ -84,31 +85,30 @@ struct SlowNodeRules: UntimedDetector {
     }
   }
 
-  private var rhythms: [NodeTimerDelays] = []
+  private var rhythms = NodeTable<NodeTimerDelays>()
   private var done: [SlowPeriod] = []
 
   mutating func prepare(nodeCount: Int) {
-    rhythms = Array(repeating: NodeTimerDelays(), count: nodeCount + 1)
+    rhythms = NodeTable(repeating: NodeTimerDelays(), nodeCount: nodeCount)
   }
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard event.kind == .timerRan,
-      let run = clusterState.observations.latestTimerRun(of: event.node)
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
+    guard event.kind == .timerRan, let run = cluster.observations.latestTimerRun(of: event.node)
     else { return }
-    let index = Int(event.node.rawValue)
-    if rhythms[index].append(run, late: late) { judge(index, clusterState) }
+    let node = event.node
+    if rhythms[node].append(run, late: late) { judge(node, cluster) }
   }
 
   /// Starts, extends or ends a node's slow period, based on the runs of the last half minute.
-  private mutating func judge(_ index: Int, _ clusterState: ClusterState) {
-    guard let newest = rhythms[index].runs.last else { return }
-    let runs = rhythms[index].runs
-    let late = late + (rhythms[index].isCoarse ? SlowNodeRules.tick : 0)
-    guard rhythms[index].slow != nil || runs.count(where: { $0.lateMs >= late }) >= Self.minLateRuns
+  private mutating func judge(_ node: NodeID, _ cluster: ClusterState) {
+    guard let newest = rhythms[node].runs.last else { return }
+    let runs = rhythms[node].runs
+    let late = late + (rhythms[node].isCoarse ? SlowNodeRules.tick : 0)
+    guard rhythms[node].slow != nil || runs.count(where: { $0.lateMs >= late }) >= Self.minLateRuns
     else { return }
     let isSaving = runs.count { SlowNodeRules.leeway.contains($0.lateMs) } * 3 > runs.count
     let lateOnes = runs.filter { $0.lateMs >= (isSaving ? SlowNodeRules.leeway.upperBound : late) }
-    if var slow = rhythms[index].slow {
+    if var slow = rhythms[node].slow {
       slow.runs += 1
       // A late run after a gap in the log does not show that the node was slow during the gap.
       if newest.lateMs >= late, runs.count > 1 {
@@ -118,9 +118,9 @@ struct SlowNodeRules: UntimedDetector {
       // Up to half of the runs are late on a merely busy host.
       let isOver = lateOnes.count * 2 < runs.count || runs.count < SlowNodeRules.minRuns
       if isOver || newest.line.at - slow.searched > 2 * Tolerance.accessLogDelay {
-        search(&slow, NodeID(UInt16(index)), isOver: isOver, clusterState)
+        search(&slow, node, isOver: isOver, cluster)
       }
-      rhythms[index].slow = isOver ? nil : slow
+      rhythms[node].slow = isOver ? nil : slow
       if isOver { done.append(slow) }
       return
     }
@@ -130,21 +130,21 @@ struct SlowNodeRules: UntimedDetector {
       lateOnes.contains(where: { $0.lateMs > SlowNodeRules.tick * 3 / 2 }),
       let first = lateOnes.first, let last = lateOnes.last
     else { return }
-    rhythms[index].slow = SlowPeriod(
+    rhythms[node].slow = SlowPeriod(
       began: first.due, first: first.line, last: last.line,
       runs: Int64(runs.count { $0.due >= first.due }), late: Int64(lateOnes.count),
-      searched: first.due, isAlone: clusterState.isSingleServer)
+      searched: first.due, isAlone: cluster.isSingleServer)
   }
 
   /// Looks for the request that waited longest for the node.
   private func search(
-    _ slow: inout SlowPeriod, _ node: NodeID, isOver: Bool, _ clusterState: ClusterState
+    _ slow: inout SlowPeriod, _ node: NodeID, isOver: Bool, _ cluster: ClusterState
   ) {
     let until =
       isOver
       ? slow.last.at + NacosTiming.accessLogResolution : slow.last.at - Tolerance.accessLogDelay
     guard until > slow.searched else { return }
-    if let (beat, at) = clusterState.slowestBeat(on: node, from: slow.searched, to: until),
+    if let (beat, at) = cluster.heartbeats.slowestBeat(on: node, from: slow.searched, to: until),
       Int64(beat.durationMs) > slow.longest
     {
       slow.longest = Int64(beat.durationMs)
@@ -153,11 +153,11 @@ struct SlowNodeRules: UntimedDetector {
     slow.searched = until
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
-    for index in rhythms.indices {
-      guard var slow = rhythms[index].slow else { continue }
-      search(&slow, NodeID(UInt16(index)), isOver: true, clusterState)
-      rhythms[index].slow = slow
+  mutating func finish(_ cluster: ClusterState) {
+    for node in rhythms.indices {
+      guard var slow = rhythms[node].slow else { continue }
+      search(&slow, node, isOver: true, cluster)
+      rhythms[node].slow = slow
     }
   }
 

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `switch-changed`: an operator disabled synchronisation, health checks or pushes.
@@ -18,17 +19,17 @@ struct SwitchRules: UntimedDetector {
   private var open: [RuleVariant: SwitchChange] = [:]
   private var closed: [SwitchChange] = []
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     guard event.kind == .switchChanged, event.status == 200, !event.other.isNone,
       !event.peer.isNone
     else { return }
     // 3.3 accepts a second name for the heartbeat check.
-    let name = clusterState.names.text(event.other)
+    let name = cluster.names.text(event.other)
     guard let entry = name == "healthCheckEnabled" ? .check : RuleVariant(rawValue: name),
       RuleDescriptor.switchChanged.variants.contains(entry.rawValue)
     else { return }
     // Any value other than "true" means false (`Boolean.parseBoolean`).
-    guard clusterState.names.text(event.peer).lowercased() == "true" else {
+    guard cluster.names.text(event.peer).lowercased() == "true" else {
       if open[entry] == nil {
         open[entry] = SwitchChange(
           entry: entry, began: event.at - Int64(event.took), opener: Citation(event),

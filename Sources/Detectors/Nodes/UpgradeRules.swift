@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `upgrade-unfinished`: nodes run different releases, or 2.0 nodes never left 1.x mode.
@@ -46,7 +47,7 @@ struct UpgradeRules: Detector {
   private var hasNewVersion = false
   private var isFinished = false
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     let told = LoggedVersion(version: event.name, line: Citation(event))
     if event.kind == .version { hasNewVersion = true }
     switch event.kind {
@@ -60,29 +61,27 @@ struct UpgradeRules: Detector {
 
   var isIdle: Bool { own.count + ofPeers.count <= 1 }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     let interval =
       hasNewVersion ? UpgradeRules.compareIntervalMs.news : UpgradeRules.compareIntervalMs.quiet
     guard second >= compared + interval, own.count + ofPeers.count > 1 else { return }
     compared = second
     hasNewVersion = false
-    compare(at: second, clusterState)
+    compare(at: second, cluster)
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
-    compare(at: clusterState.closing, clusterState)
+  mutating func finish(_ cluster: ClusterState) {
+    compare(at: cluster.closing, cluster)
     isFinished = true
-    for (node, episode) in pending where episode.last < clusterState.closing - UpgradeRules.maxGapMs
-    {
+    for (node, episode) in pending where episode.last < cluster.closing - UpgradeRules.maxGapMs {
       // The wait ended without a line, or its log was truncated.
-      let end =
-        clusterState.lastStop(of: node)?.at ?? clusterState.state(of: node).lastSeen ?? episode.last
+      let end = cluster.nodes[node].lastStop?.at ?? cluster.nodes[node].lastSeen ?? episode.last
       if episode.last < end - UpgradeRules.maxGapMs { pending[node] = nil }
     }
   }
 
   /// Recomputes which releases are running at `moment`.
-  private mutating func compare(at moment: Instant, _ clusterState: ClusterState) {
+  private mutating func compare(at moment: Instant, _ cluster: ClusterState) {
     var latest: [String: (node: NodeID, told: LoggedVersion)] = [:]
     func recordLatest(_ key: String, _ node: NodeID, _ told: LoggedVersion) {
       if let before = latest[key], before.told.line.at >= told.line.at { return }
@@ -90,10 +89,10 @@ struct UpgradeRules: Detector {
     }
     for (node, told) in own { recordLatest("\(node.rawValue)", node, told) }
     for (peer, told) in ofPeers {
-      let text = clusterState.names.text(peer)
-      if let node = clusterState.node(of: text) {
+      let text = cluster.names.text(peer)
+      if let node = cluster.node(of: text) {
         recordLatest("\(node.rawValue)", node, told)
-      } else if let member = member(text, clusterState) {
+      } else if let member = member(text, cluster) {
         recordLatest(member, .none, told)
       }
     }
@@ -101,11 +100,11 @@ struct UpgradeRules: Detector {
     var lines: [Citation] = []
     var isOwn = true
     for (key, one) in latest.sorted(by: { $0.key < $1.key }) {
-      let text = clusterState.names.text(one.told.version)
+      let text = cluster.names.text(one.told.version)
       guard let version = ServerVersion(text),
         one.node.isNone
-          || !clusterState.history(of: one.node).hasStopped(at: moment)
-            && !clusterState.failedToStart(one.node)
+          || !cluster.history(of: one.node).hasStopped(at: moment)
+            && !cluster.nodes[one.node].failedToStart
       else { continue }
       var release = runs[version] ?? Finding.Release(version: text, nodes: [], others: [])
       if one.node.isNone { release.others.append(key) } else { release.nodes.append(one.node) }
@@ -121,8 +120,8 @@ struct UpgradeRules: Detector {
   }
 
   /// The member list entry for a peer whose logs were not read, matched by host; nil if it is not a member.
-  private func member(_ peer: String, _ clusterState: ClusterState) -> String? {
-    let members = Set(clusterState.servers.flatMap { clusterState.membership.list(of: $0) })
+  private func member(_ peer: String, _ cluster: ClusterState) -> String? {
+    let members = Set(cluster.servers.flatMap { cluster.membership.list(of: $0) })
     let onHost = members.filter { $0.prefix { $0 != ":" } == peer.prefix { $0 != ":" } }
     if onHost.count == 1 { return onHost.first }
     // A line may use the IP address of a member that is listed by host name.
@@ -143,33 +142,15 @@ struct UpgradeRules: Detector {
     let first = waiters.values.map(\.opener).min { ($0.at, $0.node) < ($1.at, $1.node) }
     let last = waiters.values.map(\.latest).max { ($0.at, $0.node) < ($1.at, $1.node) }
     guard let opener = isMixed ? lines.last : first else { return [] }
+    let progress: RuleVariant = waiters.isEmpty ? .mixed : .halfway
     var finding = Finding(
       rule: .upgradeUnfinished, severity: .warning, verdict: isMixed && !isOwn ? .likely : .proved,
       began: opener.at, ended: max(now, opener.at), healed: false,
       affected: isMixed ? releases.flatMap(\.nodes).sorted() : waiters.keys.sorted(),
       evidence: (isMixed ? lines : []) + [first, last].compactMap { $0 }, opener: opener,
-      variant: isMixed ? waiters.isEmpty ? .mixed : .halfway : .main, releases: releases)
+      variant: isMixed ? progress : .main, releases: releases)
     finding.measured[.longestMs] = waiters.values.map { $0.last - $0.began }.max()
     return [finding]
-  }
-}
-
-extension ClusterState {
-  /// True for a raft line about a group that some member's release lacks, which is a part of `upgrade-unfinished`.
-  func isAboutNewRaftGroup(_ event: Event) -> Bool {
-    guard event.log == .alipayJraft || event.log == .protocolRaft,
-      let own = version(of: event.node),
-      own.has(.lockGroup)
-    else { return false }
-    let groups = VersionFact.allCases.filter { fact in
-      fact.raftGroup != nil && own.has(fact)
-        && servers.contains { wasMember($0, at: event.at) && version(of: $0)?.has(fact) == false }
-    }.compactMap(\.raftGroup)
-    guard !groups.isEmpty else { return false }
-    // "Failed to join" names its group only in the stack trace, and any other group has lines of its own.
-    if event.kind == .raftNoLeader, event.name.isNone { return true }
-    let texts = [event.name, event.kind == .loggedError ? event.other : .none].map(names.text)
-    return groups.contains { group in texts.contains { $0.contains(group) } }
   }
 }
 
@@ -180,4 +161,26 @@ extension RuleDescriptor {
     limits: [
       RuleLimit("waiting", \UpgradeRules.waiting), RuleLimit("rolling", \UpgradeRules.rolling),
     ])
+}
+
+extension Event {
+  /// True for a raft line about a group that some member's release lacks, which is a part of `upgrade-unfinished`.
+  func isAboutNewRaftGroup(in cluster: ClusterState) -> Bool {
+    guard log == .alipayJraft || log == .protocolRaft, let own = cluster.version(of: node),
+      own.has(.lockGroup)
+    else { return false }
+    let groups = VersionFact.allCases.filter { fact in
+      fact.raftGroup != nil && own.has(fact)
+        && cluster.servers.contains {
+          cluster.membership.wasMember($0, at: at) && cluster.version(of: $0)?.has(fact) == false
+        }
+    }.compactMap(\.raftGroup)
+    guard !groups.isEmpty else { return false }
+    // "Failed to join" names its group only in the stack trace, and any other group has lines of its own.
+    if kind == .raftNoLeader, name.isNone { return true }
+    let texts = [name, kind == .loggedError ? other : .none].map { (id: NameID) in
+      cluster.names.text(id)
+    }
+    return groups.contains { group in texts.contains { $0.contains(group) } }
+  }
 }

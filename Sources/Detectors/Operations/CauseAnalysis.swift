@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Evaluates every candidate cause of an unexpected result of one removal or offline.
@@ -93,7 +94,7 @@ struct CauseAnalysis {
     }
     if operation.via == .grpc { return CandidateCause(name, .ruledOut, .grpcHasNoBeats) }
     guard facts.hasAccess else { return CandidateCause(name, .notEvaluable, .noAccessLog) }
-    if operation.status >= 400 { return afterFailure(name, .ruledOut) }
+    if !operation.wasAccepted { return afterFailure(name, .ruledOut) }
     if let (beat, post) = facts.compensation {
       let certain =
         beat.unknown && !returned.isEmpty
@@ -283,7 +284,7 @@ extension CauseAnalysis {
       return CandidateCause(name, .ruledOut, .wasForwarded)
     }
     // A failed request was not executed anywhere, as far as its line shows.
-    if operation.status >= 400 { return afterFailure(name, .ruledOut) }
+    if !operation.wasAccepted { return afterFailure(name, .ruledOut) }
     if operation.via == .grpc || operation.api < 2 {
       return CandidateCause(name, .ruledOut, .executedByOwner)
     }
@@ -301,7 +302,7 @@ extension CauseAnalysis {
   /// Evaluates whether the change reached a node late or never.
   var sync: CandidateCause {
     let name = CandidateCause.Name.sync
-    if operation.status >= 400 { return afterFailure(name, .notEvaluable) }
+    if !operation.wasAccepted { return afterFailure(name, .notEvaluable) }
     if var missed = missedChange {
       missed.evidence += stuck
       return missed
@@ -348,7 +349,7 @@ extension CauseAnalysis {
   /// Evaluates whether the request itself failed.
   var failed: CandidateCause {
     let name = CandidateCause.Name.operationFailed
-    if operation.status >= 400 {
+    if !operation.wasAccepted {
       return CandidateCause(
         name, .proved, .requestFailed, node: facts.span.node, number: Int64(operation.status),
         evidence: [Citation(operation.opener)])
@@ -374,7 +375,7 @@ extension CauseAnalysis {
       return CandidateCause(name, .proved, because, node: facts.span.node)
     }
     if facts.isApplied { return CandidateCause(name, .ruledOut, .effectSeen) }
-    if operation.status >= 400 { return afterFailure(name, .notEvaluable) }
+    if !operation.wasAccepted { return afterFailure(name, .notEvaluable) }
     if let twin {
       return CandidateCause(
         name, twin.isSeen ? .likely : .possible, .twinHeld, node: facts.span.node)
@@ -399,7 +400,7 @@ extension CauseAnalysis {
         evidence: [unknownClient])
     }
     if grpcPublisher { return CandidateCause(name, .possible, .deleteOfLiveGrpc) }
-    if operation.status >= 400 { return afterFailure(name, .ruledOut) }
+    if !operation.wasAccepted { return afterFailure(name, .ruledOut) }
     return CandidateCause(name, .ruledOut, .nothingToDelete)
   }
 

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Finds the request with which somebody probably repeated a failed click whose instance no line names.
@@ -20,7 +21,7 @@ struct ClickRetries {
 
   init(_ results: [OperationResult]) {
     for operation in results.lazy.map(\.operation)
-    where operation.status < 400 && operation.via != .grpc && operation.kind != .deregister {
+    where operation.wasAccepted && operation.via != .grpc && operation.kind != .deregister {
       guard let from = operation.span?.from else { continue }
       let mayHide = operation.kind.hides || operation.kind == .write
       writes[operation.remote, default: []].append(

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 import Primitives
 
 /// Applies limits to deliveries: `sync-delay`, `sync-missing` and `split-view`.
@@ -57,8 +58,7 @@ package struct DeliveryRules: Sendable {
     guard
       deliveries.borrowed.contains(where: {
         $0.lackedMs > min(lateLimit, splitLimit) || $0.end == .missing
-      }),
-      operation.status < 400, let change = Change(operation, cluster)
+      }), operation.wasAccepted, let change = Change(operation, cluster)
     else { return [] }
     let each = cluster.isStandalone ? [] : findings(of: change, deliveries, cluster)
     return each + [split(change, deliveries, cluster)].compactMap(\.self)
@@ -103,7 +103,7 @@ package struct DeliveryRules: Sendable {
     -> [Finding]
   {
     let began = change.made.lowerBound
-    let tolerance = Tolerance(isV1: cluster.state(of: change.origin).isV1(at: began))
+    let tolerance = Tolerance(isV1: cluster.nodes[change.origin].isV1(at: began))
     let limit = givenLateLimit ?? tolerance.late
     return deliveries.filter { $0.isOwed && !$0.isPresumed }.compactMap { delivery in
       let lackedMs = delivery.lackedMs
@@ -128,7 +128,7 @@ package struct DeliveryRules: Sendable {
   private func split(_ change: Change, _ deliveries: [Delivery], _ cluster: ClusterState)
     -> Finding?
   {
-    let isV1 = cluster.state(of: change.origin).isV1(at: change.made.lowerBound)
+    let isV1 = cluster.nodes[change.origin].isV1(at: change.made.lowerBound)
     guard let first = deliveries.compactMap(\.to).min() else { return nil }
     let behind = deliveries.filter { delivery in
       let differedMs = (delivery.from ?? first) - first - delivery.downMs
@@ -153,11 +153,13 @@ extension Finding {
     var finding = with(causes)
     let node = operation.span?.node ?? .none
     finding.subject = Finding.Subject(operation)
-    if rule.descriptor.consequence == .ofNodes { finding.channel = cluster.channel(of: operation) }
+    if rule.descriptor.consequence == .ofNodes {
+      finding.channel = cluster.requests.channel(of: operation)
+    }
     finding.operated = operation.requested?.node ?? .none
     // A successful request that was not forwarded ran on the receiving node.
-    finding.executed = operation.executed?.node ?? (operation.status < 400 ? node : .none)
-    if cluster.isExecutedByOwner(operation) == true { finding.owner = node }
+    finding.executed = operation.executed?.node ?? (operation.wasAccepted ? node : .none)
+    if cluster.requests.isExecutedByOwner(operation) == true { finding.owner = node }
     // A finding is no more certain than the identification of its instance.
     finding.verdict = min(verdict, operation.identified)
     let late =

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Collects the heartbeats of an open operation's instance before the heartbeat tables drop them.
@@ -40,10 +41,10 @@ struct HeartbeatCollector: Sendable {
   init(from: Instant) { until = from }
 
   /// Collects the heartbeats from the previous call up to `limit`.
-  mutating func collect(_ instance: InstanceID, to limit: Instant, _ clusterState: ClusterState) {
+  mutating func collect(_ instance: InstanceID, to limit: Instant, _ cluster: ClusterState) {
     guard limit > until, beats.count < HeartbeatCollector.maxCount else { return }
     var found: [ObservedHeartbeat] = []
-    clusterState.eachBeat(of: instance, from: until, to: limit - 1) { node, beat, at in
+    cluster.heartbeats.eachBeat(of: instance, from: until, to: limit - 1) { node, beat, at in
       found.append(
         ObservedHeartbeat(
           node: node, from: at - Int64(beat.durationMs), to: at + NacosTiming.accessLogResolution,

@@ -1,17 +1,22 @@
-package import Analysis
+import Cluster
+package import Events
 package import Primitives
 
 /// The heartbeats that a process sent after its instance was taken offline or removed.
 ///
-///     15:23:01  DELETE
-///     15:23:05  PUT /beat, "unknown instance"   counts
-///     15:23:05  POST                            the same process registers again
-///     15:23:10  PUT /beat                       counts
-///     15:24:30  PUT /beat                       the first of a new process, which the next line shows
-///     15:24:30  POST                            ends the count
+/// In `fixtures/heartbeat-after-offline`, 10.0.1.21 is deleted while its client keeps running:
 ///
-/// They count until the next request about the instance, or the next process. Access logs have whole seconds, so those
-/// in the second of either request do not. A forwarded copy is no further heartbeat.
+///     node2 06:34:27  "DELETE …/instance?…" 200 2 … curl/7.88.1
+///     node1 06:34:27  "PUT …/instance/beat?…" 200 75     same second: not counted
+///     node1 06:34:32  "PUT …/instance/beat?…" 200 51     the size of "unknown instance"
+///     node1 06:34:32  "POST …/instance?…" 200 2          the client registers again
+///     node1 06:34:52  "PUT …/instance/beat?…" 200 75     the last of four more
+///
+/// The count is 5, and the heartbeat at 06:34:32 is the `revival`. Access logs have whole seconds,
+/// so one in the second of the request may have preceded it, and counts only if it is the revival.
+/// The POST was prompted by a heartbeat, so it comes from the same process; any other registration,
+/// or the next request about the instance, would end the count. Forwarded copies count only if the
+/// logs have none of the originals.
 package struct HeartbeatTally: Sendable {
   typealias Beat = HeartbeatCollector.ObservedHeartbeat
   typealias Post = RecentRegistrations.HTTPRegistration
@@ -45,7 +50,7 @@ package struct HeartbeatTally: Sendable {
     // A heartbeat may have been on its way when the client deregistered.
     let start = isOwnRemoval ? span.to : max(span.evidence.at, operation.opener.at)
     let restart = posts.first {
-      $0.ended > repost?.ended ?? .distantPast
+      !(repost?.ended).happened(since: $0.ended)
         && !$0.isPrompted(by: heard, byRhythm: !isOwnRemoval)
     }
     var beats = heard.filter { $0.from > start && $0.precedes(nextRequest, restart) }
@@ -64,16 +69,16 @@ package struct HeartbeatTally: Sendable {
   package func goesOn(at now: Instant) -> Bool { isOpen && now - last.at <= NacosTiming.beatExpiry }
 
   /// Counts on up to `limit`.
-  mutating func extend(to limit: Instant, nextRequest: Instant?, _ clusterState: ClusterState) {
+  mutating func extend(to limit: Instant, nextRequest: Instant?, _ cluster: ClusterState) {
     guard isOpen else { return }
     var collector = HeartbeatCollector(from: until - HeartbeatCollector.before)
-    collector.collect(instance, to: limit, clusterState)
-    let restart = clusterState.posts.of(instance, from: until, to: limit + Tolerance.sameRequest)
+    collector.collect(instance, to: limit, cluster)
+    let restart = cluster.posts.of(instance, from: until, to: limit + Tolerance.sameRequest)
       .first { $0.status == 200 && !$0.isPrompted(by: collector.beats, byRhythm: !isOwnRemoval) }
     let beats = collector.beats.filter {
       $0.citation.at >= until && $0.precedes(nextRequest, restart)
     }
-    add(beats, isEnded: restart != nil || nextRequest ?? .distantFuture < limit)
+    add(beats, isEnded: restart != nil || nextRequest.happened(before: limit))
   }
 
   private mutating func add(_ beats: [Beat], isEnded: Bool) {
@@ -93,7 +98,7 @@ extension HeartbeatTally {
   /// The tally of a request whose instance is known; `undoing` is the cause of its return.
   init?(_ facts: OperationFacts, undoing: CandidateCause?) {
     let operation = facts.operation
-    guard operation.kind.hides, operation.status < 400 else { return nil }
+    guard operation.kind.hides, operation.wasAccepted else { return nil }
     let posts = facts.posts.filter { operation.kind.isRemoval || $0.ended > facts.span.evidence.at }
     var revival = facts.compensation?.beat
     // A heartbeat that carries the instance registers it again without a request of its own.
@@ -133,8 +138,8 @@ extension HeartbeatTally.Beat {
 
   /// Clients before 1.2 send their first heartbeat along with their registration, and it may be logged first.
   fileprivate func precedes(_ request: Instant?, _ restart: HeartbeatTally.Post?) -> Bool {
-    citation.at < (request ?? .distantFuture) - Tolerance.oneChange
-      && to < (restart?.began ?? .distantFuture) - Tolerance.oneChange
+    !request.happened(by: citation.at + Tolerance.oneChange)
+      && !(restart?.began).happened(by: to + Tolerance.oneChange)
   }
 }
 

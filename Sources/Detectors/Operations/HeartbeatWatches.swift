@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Collects the heartbeats that follow requests, before the heartbeat tables drop them.
@@ -65,7 +66,8 @@ struct HeartbeatWatches: Sendable {
   /// A tally for each candidate that kept beating after an offline whose instance no line names.
   func tallies(ofCandidates click: Operation, _ cluster: ClusterState) -> [HeartbeatTally] {
     guard let (instances, start, _) = cluster.operations.watched(click.id) else { return [] }
-    let (requests, end) = (firstRequests(from: click.id + 1, cluster), cluster.windowEnd(click))
+    let requests = firstRequests(from: click.id + 1, cluster)
+    let end = cluster.requests.windowEnd(click)
     return instances.compactMap { instance in
       var watch = open[click.id]?[instance] ?? .init(from: start - HeartbeatCollector.before)
       watch.collect(instance, to: min(end, cluster.now) + 1, cluster)
@@ -80,7 +82,7 @@ struct HeartbeatWatches: Sendable {
   private func firstRequests(from next: Int, _ cluster: ClusterState) -> [InstanceID: Instant] {
     let operations = cluster.operations
     var requests: [InstanceID: Instant] = [:]
-    for id in next..<max(next, operations.nextID) where operations[id].status < 400 {
+    for id in next..<max(next, operations.nextID) where operations[id].wasAccepted {
       guard operations[id].kind != .update, operations[id].kind != .register else { continue }
       let start = operations.start(of: id)
       let guesses = operations[id].candidates.lazy.filter { $0.kind == .online }.map(\.instance)

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // Tells a provider that registers again by itself, which ends a removal, from one that a heartbeat brings back.
@@ -9,12 +10,12 @@ extension OperationFacts {
   /// The `posts` that came after the removal.
   ///
   /// Two nodes can each execute a request in the same second. The registration was the later one if the instance is back at once.
-  func postsAfterRemoval(_ clusterState: ClusterState) -> [RecentRegistrations.HTTPRegistration] {
+  func postsAfterRemoval(_ cluster: ClusterState) -> [RecentRegistrations.HTTPRegistration] {
     guard !posts.isEmpty else { return [] }
-    let back = clusterState.registrationTimes(after: operation.id).first ?? .distantFuture
+    let back = cluster.requests.registrationTimes(after: operation.id).first ?? .distantFuture
     let isUnordered = operation.executed == nil && back <= span.to + Tolerance.usualSync
     return posts.filter {
-      $0.ended >= operation.postedAgainAt ?? .distantFuture
+      operation.postedAgainAt.happened(by: $0.ended)
         || isUnordered && $0.node != span.node && $0.ended == operation.opener.at
     }
   }
@@ -51,9 +52,9 @@ extension OperationFacts {
   }
 
   /// When the provider registered again after a removal, without a heartbeat that made it do so.
-  func deliberateRegistration(_ clusterState: ClusterState) -> Instant? {
+  func deliberateRegistration(_ cluster: ClusterState) -> Instant? {
     guard operation.via != .grpc else {
-      return clusterState.registrationTimes(after: operation.id).first { $0 <= end }
+      return cluster.requests.registrationTimes(after: operation.id).first { $0 <= end }
     }
     let isOwn = operation.kind == .deregister && compensation == nil
     return posts.first { isOwn || isUnprompted($0) }.map { max($0.began, span.from) }
@@ -71,10 +72,10 @@ extension OperationFacts {
   /// When an instance was back whose heartbeats go on although a client library deregistered it.
   ///
   /// The library stops its own heartbeats, so these are from a running process, such as a successor on the same port.
-  func returnOfRunningProvider(_ clusterState: ClusterState) -> Instant? {
+  func returnOfRunningProvider(_ cluster: ClusterState) -> Instant? {
     let isByLibrary = operation.via == .client || operation.opener.usesClientAPI
     guard operation.kind == .deregister, isByLibrary, operation.miss == nil else { return nil }
-    let registered = clusterState.registrationTimes(after: operation.id).first
+    let registered = cluster.requests.registrationTimes(after: operation.id).first
     // If no node shows the removal in time, it failed, or a registration in an unread log replaced it.
     let isShown = deliveries.contains {
       $0.state == .unchanged || $0.state == .applied && $0.delayLow ?? 0 <= limit

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The log evidence about one operation, gathered once for the cause analysis and the findings.
@@ -109,67 +110,65 @@ final class OperationFacts {
   init?(
     _ operation: Operation, _ watch: HeartbeatCollector?, deliveries found: [Delivery],
     replays: [ServiceReplay],
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
     guard let span = operation.span else { return nil }
     self.operation = operation
     self.span = span
     (deliveries, self.replays) = (found, replays)
-    isV1 = clusterState.state(of: span.node).isV1(at: span.from)
-    isStandalone = clusterState.isStandalone
-    channel = clusterState.channel(of: operation)
+    isV1 = cluster.nodes[span.node].isV1(at: span.from)
+    isStandalone = cluster.isStandalone
+    channel = cluster.requests.channel(of: operation)
     mayPredateLogs =
-      !clusterState.consumerNamespaces.wasServed(
-        operation.service, at: clusterState.names.ip(operation.instance))
-      && !clusterState.coverage.showsAllRegistrations(on: span.node, at: span.from)
+      !cluster.consumerNamespaces.wasServed(
+        operation.service, at: cluster.names.ip(operation.instance))
+      && !cluster.coverage.showsAllRegistrations(on: span.node, at: span.from)
     isForwarded =
-      operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
-    hasAccess = clusterState.servers.contains { clusterState.coverage.has(.access, on: $0) }
-    end = min(clusterState.windowEnd(operation), clusterState.now)
+      operation.api >= 3 && cluster.version(of: span.node)?.has(.writesForwarded) == true
+    hasAccess = cluster.servers.contains { cluster.coverage.has(.access, on: $0) }
+    end = min(cluster.requests.windowEnd(operation), cluster.now)
     let lastChange = deliveries.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
-    unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
-    hasAllAccess = isAccessRead(
-      until: min(end, span.to + 2 * NacosTiming.beatInterval), clusterState)
-    if !operation.instance.isNone { gather(watch, clusterState) }
-    memberChanges = clusterState.membership.changed(
+    unreadMembers = Int64(cluster.coverage.unreadMemberCount(at: lastChange))
+    hasAllAccess = isAccessRead(until: min(end, span.to + 2 * NacosTiming.beatInterval), cluster)
+    if !operation.instance.isNone { gather(watch, cluster) }
+    memberChanges = cluster.membership.changed(
       from: span.from - Tolerance.ownerChange, to: span.to + Tolerance.ownerChange)
-    if operation.kind.isRemoval { endAtProviderReturn(clusterState) }
+    if operation.kind.isRemoval { endAtProviderReturn(cluster) }
     returned = deliveries.filter { $0.back != nil }
-    requestsAreKnown = areRequestsKnown(clusterState)
+    requestsAreKnown = areRequestsKnown(cluster)
     let judged = deliveries.filter { $0.state != .notEvaluable }
     isReturnUnseen =
-      returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, clusterState) }
+      returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, cluster) }
     if operation.kind == .offline {
-      awayFor = absence(clusterState)
-      showsExpiry = clusterState.servers.allSatisfy {
-        clusterState.coverage.shows(
+      awayFor = absence(cluster)
+      showsExpiry = cluster.servers.allSatisfy {
+        cluster.coverage.shows(
           .namingServer, on: $0, from: span.from, to: firstReturn ?? end, proof: .none
         ).isComplete
       }
     }
     if isLate || !returned.isEmpty {
       isHostDoubtful =
-        operation.instance.isNone
-        && clusterState.mayBeProxy(clusterState.names.ip(operation.client))
+        operation.instance.isNone && cluster.clients.mayBeProxy(cluster.names.ip(operation.client))
     }
-    if isApplied { unlisted = withoutList(clusterState) }
+    if isApplied { unlisted = withoutList(cluster) }
   }
 
   /// True if the access log of every member covers the time from the operation to `end`.
   ///
   /// A member without logs may have received a request.
-  private func isAccessRead(until end: Instant, _ clusterState: ClusterState) -> Bool {
+  private func isAccessRead(until end: Instant, _ cluster: ClusterState) -> Bool {
     unreadMembers == 0
-      && clusterState.servers.allSatisfy {
-        clusterState.coverage.shows(.access, on: $0, from: span.from, to: end).isComplete
+      && cluster.servers.allSatisfy {
+        cluster.coverage.shows(.access, on: $0, from: span.from, to: end).isComplete
       }
   }
 
   /// The nodes that should have pushed a list but did not.
   ///
   /// A node that pushed one earlier is assumed to still have a subscriber.
-  private func withoutList(_ clusterState: ClusterState) -> [NodeID] {
-    guard !isV1, operation.kind == .offline || operation.kind == .online, operation.status < 400
+  private func withoutList(_ cluster: ClusterState) -> [NodeID] {
+    guard !isV1, operation.kind == .offline || operation.kind == .online, operation.wasAccepted
     else { return [] }
     return deliveries.filter { delivery in
       delivery.reason == .noPush
@@ -177,7 +176,7 @@ final class OperationFacts {
           $0.node == delivery.node
             && ($0.base.delivered >= 0 || $0.lists.first?.at ?? span.from < span.from)
         }
-        && clusterState.coverage.shows(
+        && cluster.coverage.shows(
           .namingPush, on: delivery.node, from: span.from, to: span.to + Tolerance(isV1: isV1).lag
         ).isComplete
     }.map(\.node)
@@ -185,9 +184,9 @@ final class OperationFacts {
 
   /// True if a node's logs cannot show a reappearance: they end before the others, or have a new registration without a
   /// pushed list.
-  private func endsEarly(_ delivery: Delivery, _ clusterState: ClusterState) -> Bool {
+  private func endsEarly(_ delivery: Delivery, _ cluster: ClusterState) -> Bool {
     // All nodes log client changes in naming-server.log within seconds of each other.
-    let (coverage, margin) = (clusterState.coverage, Self.logEndMarginMs)
+    let (coverage, margin) = (cluster.coverage, Self.logEndMarginMs)
     if coverage.endsBeforePeers(.namingServer, on: delivery.node, by: margin),
       !coverage.shows(.namingServer, on: delivery.node, at: end - margin, proof: .end).isComplete
     {
@@ -195,81 +194,79 @@ final class OperationFacts {
     }
     guard operation.kind == .offline, !isV1,
       let replay = replays.first(where: { $0.node == delivery.node }),
-      let again = replay.unlisted(operation, clusterState.names)
+      let again = replay.unlisted(operation, cluster.names)
     else { return false }
     // With a subscriber, a list would have followed within a second.
-    return again > span.to && again < end && clusterState.now - again > NacosTiming.pushTimeout
+    return again > span.to && again < end && cluster.now - again > NacosTiming.pushTimeout
   }
 
-  private func absence(_ clusterState: ClusterState) -> Int64 {
+  private func absence(_ cluster: ClusterState) -> Int64 {
     guard let back = firstReturn, returned.allSatisfy({ $0.back?.kind == .appeared }) else {
       return 0
     }
     // Copies are removed and added a second or two after their original.
     for replay in replays
-    where replay.held(operation, at: back - Tolerance.sameMoment, clusterState.names) {
-      return 0
-    }
+    where replay.held(operation, at: back - Tolerance.sameMoment, cluster.names) { return 0 }
     let left = replays.compactMap { replay in
       replay.transitions.last {
         $0.kind == .gone && $0.changedAt < back && $0.instance.isNone
-          && operation.isAbout($0.client, clusterState.names)
+          && operation.isAbout($0.client, cluster.names)
       }?.changedAt
     }.max()
     return left.map { back - $0 } ?? 0
   }
 
-  private func areRequestsKnown(_ clusterState: ClusterState) -> Bool {
+  private func areRequestsKnown(_ cluster: ClusterState) -> Bool {
     guard let back = firstReturn else { return true }
     if operation.via == .grpc {
-      return clusterState.coverage.shows(.namingServer, on: span.node, from: span.from, to: back)
+      return cluster.coverage.shows(.namingServer, on: span.node, from: span.from, to: back)
         .isComplete
     }
-    guard isAccessRead(until: back, clusterState) else { return false }
-    return !clusterState.operations.hidden.mayExplain(
+    guard isAccessRead(until: back, cluster) else { return false }
+    return !cluster.operations.hidden.mayExplain(
       listsIn: back...back, of: operation.service, except: operation.id)
   }
 
-  private func gather(_ watch: HeartbeatCollector?, _ clusterState: ClusterState) {
+  private func gather(_ watch: HeartbeatCollector?, _ cluster: ClusterState) {
     let instance = operation.instance
     let start = span.from
     var watch = watch ?? HeartbeatCollector(from: start - HeartbeatCollector.before)
-    watch.collect(instance, to: end + NacosTiming.accessLogResolution + 1, clusterState)
+    watch.collect(instance, to: end + NacosTiming.accessLogResolution + 1, cluster)
     heard = watch.beats.filter { $0.to <= end + Tolerance.sameRequest }
     let seen = heard.filter(\.wasAccepted)
     // The original and its forwarded copy are one beat: the line of the node that executed it counts, by which the
     // answer was made; copies lie within a second of each other.
     beats = seen.filter { $0.to > start }
-    posts = clusterState.posts.of(
+    posts = cluster.posts.of(
       instance, from: start - NacosTiming.accessLogResolution,
       to: end + NacosTiming.accessLogResolution
     )
     .filter { $0.status == 200 }
-    if operation.kind.isRemoval { posts = postsAfterRemoval(clusterState) }
+    if operation.kind.isRemoval { posts = postsAfterRemoval(cluster) }
     compensation = promptedRegistration(among: seen)
     let isOfIt = { [end] (mark: RecentEvents.LoggedNodeEvent) in
       mark.instance == instance && mark.at >= start && mark.at <= end
     }
-    forgotten = clusterState.recent.metadataExpiries.filter(isOfIt)
-    expiries = clusterState.recent.expiries.filter(isOfIt)
+    forgotten = cluster.recent.metadataExpiries.filter(isOfIt)
+    expiries = cluster.recent.expiries.filter(isOfIt)
   }
 
   /// Ends a removal once its provider registers again.
   ///
   /// After the provider's own removal that is no reappearance, so it is not tracked any further.
-  private func endAtProviderReturn(_ clusterState: ClusterState) {
-    let deliberate = deliberateRegistration(clusterState)
+  private func endAtProviderReturn(_ cluster: ClusterState) {
+    let deliberate = deliberateRegistration(cluster)
     providerReturn = deliberate
     if let deliberate { beats.removeAll { $0.from >= deliberate } }
     if let deliberate, operation.kind == .deregister, deliberate < end {
       end = deliberate
       for index in deliveries.indices
-      where deliveries[index].back?.changedAt ?? .distantPast >= deliberate - Tolerance.sameRequest
+      where (deliveries[index].back?.changedAt).happened(since: deliberate - Tolerance.sameRequest)
       {
         (deliveries[index].back, deliveries[index].backEnded) = (nil, nil)
       }
     }
-    guard let back = returnOfRunningProvider(clusterState), back < deliberate ?? .distantFuture
+    guard let back = returnOfRunningProvider(cluster), !deliberate.happened(by: back)
     else { return }
     (providerReturn, isStillRunning) = (back, true)
     let due = span.to + Tolerance(isV1: isV1).lag
@@ -292,5 +289,4 @@ final class OperationFacts {
       ended: max(end ?? span.to, span.from), healed: healed, from: from, to: to, affected: affected,
       measured: measured, evidence: evidence, variant: variant)
   }
-
 }

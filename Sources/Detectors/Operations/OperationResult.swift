@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 import Primitives
 
 /// The evaluation of one operation: its deliveries, candidate causes and findings.

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 
 extension RuleDescriptor {
   static let deleteHadNoEffect = RuleDescriptor(

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 extension OperationRules {
@@ -12,44 +13,43 @@ extension OperationRules {
   /// All findings for one operation.
   func findings(
     _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis,
-    expired: OfflineExpiry?,
-    undoing: CandidateCause?, _ clusterState: ClusterState
+    expired: OfflineExpiry?, undoing: CandidateCause?, _ cluster: ClusterState
   ) -> [Finding] {
     let operation = facts.operation
     var found: [Finding] = []
     func add(_ finding: Finding?) { if let finding { found.append(finding) } }
-    if operation.status >= 400 { add(failed(facts, clusterState)) }
+    if !operation.wasAccepted { add(failed(facts, cluster)) }
     add(businessError(facts))
-    add(missedTarget(facts, about, clusterState.names))
+    add(missedTarget(facts, about, cluster.names))
     if operation.kind.hides {
-      let back = undoing.flatMap { comeBack(facts, by: $0, about, now: clusterState.now) }
+      let back = undoing.flatMap { comeBack(facts, by: $0, about, now: cluster.now) }
       // If the record expired while the instance was registered, do not also report it as forgotten by design.
       if expired == nil || back?.rule != .offlineForgotten { add(back) }
       add(about.lackOfEffect(among: causes).map { noEffect(facts, $0) })
       add(expired.map { recordExpired(facts, $0) })
-      add(inherited(facts, clusterState))
+      add(inherited(facts, cluster))
       add(beats(facts))
     }
 
     found += stale(facts, about.reads)
     if !facts.isStandalone { add(notForwarded(facts, about)) }
-    add(ownerMoved(facts, clusterState))
+    add(ownerMoved(facts, cluster))
     return found
   }
 
   /// The finding for a request that returned an error status.
-  private func failed(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding {
+  private func failed(_ facts: OperationFacts, _ cluster: ClusterState) -> Finding {
     var finding = facts.finding(
       .operationFailed, .warning, .proved, measured: [.status: Int64(facts.operation.status)])
     // The span is wider than the request, because access logs have whole seconds. Some layouts log no duration.
     let took = Int64(facts.operation.opener.took)
     if took > 0 { finding.measured[.tookMs] = took }
     // Where the copy worked, only the node that was asked failed.
-    let asked = facts.span.status < 400 ? facts.operation.requested?.node : nil
+    let asked = facts.span.wasAccepted ? facts.operation.requested?.node : nil
     finding.affected = [asked ?? facts.span.node]
     switch facts.operation.status {
     case VersionFact.firstAPIGone where facts.operation.api < 3,
-      VersionFact.legacyAPIsGone.status where isLegacyAPIGone(facts, clusterState):
+      VersionFact.legacyAPIsGone.status where isLegacyAPIGone(facts, cluster):
       finding.variant = .legacy
     case VersionFact.operatorAPIsOff.status: finding.variant = .gone
     case 500...:
@@ -58,7 +58,7 @@ extension OperationRules {
         switch took {
         case _ where !done.isEmpty: .done
         case 1..<Self.atOnceMs: .failedAtOnce
-        case Self.forwardTimedOutMs..<Self.raftTimedOutMs where !clusterState.isStandalone:
+        case Self.forwardTimedOutMs..<Self.raftTimedOutMs where !cluster.isStandalone:
           .forwardTimedOut
         case Self.raftTimedOutMs..<(NacosTiming.raftWriteTimeout + Tolerance.sameMoment):
           .raftTimedOut
@@ -76,11 +76,10 @@ extension OperationRules {
   /// True if a v1 or v2 request went to a Nacos version without those APIs.
   ///
   /// If the version is unknown, v3 requests on the node are taken as evidence.
-  private func isLegacyAPIGone(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+  private func isLegacyAPIGone(_ facts: OperationFacts, _ cluster: ClusterState) -> Bool {
     guard facts.operation.api < 3 else { return false }
     let node = facts.operation.requested?.node ?? facts.span.node
-    return clusterState.version(of: node)?.has(.legacyAPIsGone)
-      ?? clusterState.state(of: node).hasV3
+    return cluster.version(of: node)?.has(.legacyAPIsGone) ?? cluster.nodes[node].hasV3
   }
 
   /// The finding for a possible error inside a 200 response, since v2 and v3 bodies have their own result code.
@@ -210,20 +209,18 @@ extension OperationRules {
     return finding
   }
 
-  func offlineExpiry(_ facts: OperationFacts, _ clusterState: ClusterState) -> OfflineExpiry? {
-    guard facts.operation.kind == .offline, !facts.isV1, facts.operation.status < 400 else {
+  func offlineExpiry(_ facts: OperationFacts, _ cluster: ClusterState) -> OfflineExpiry? {
+    guard facts.operation.kind == .offline, !facts.isV1, facts.operation.wasAccepted else {
       return nil
     }
-    func isMine(_ one: VisibilityTransition) -> Bool {
-      facts.operation.isAbout(one, clusterState.names)
-    }
+    func isMine(_ one: VisibilityTransition) -> Bool { facts.operation.isAbout(one, cluster.names) }
     func publishers(on replay: ServiceReplay) -> [ClientID] {
-      replay.state.clients.publishers(of: facts.operation.target, clusterState.names)
+      replay.state.clients.publishers(of: facts.operation.target, cluster.names)
     }
     for mark in facts.forgotten {
-      if clusterState.coverage.lacksNamingFile(from: facts.span.from, to: mark.at) { continue }
+      if cluster.coverage.lacksNamingFile(from: facts.span.from, to: mark.at) { continue }
       var holders = facts.replays.filter { replay in
-        guard clusterState.wasMember(replay.node, at: mark.at) else { return false }
+        guard cluster.membership.wasMember(replay.node, at: mark.at) else { return false }
         // Held when the record went: held now without having been added since, or removed since.
         let next = replay.transitions.first { $0.changedAt > mark.at && isMine($0) }
         return next.map { !$0.kind.isArrival }
@@ -232,14 +229,14 @@ extension OperationRules {
       // If other nodes have removed it, a node's own line about that may not have been read.
       if holders.count < facts.replays.count {
         holders = holders.filter {
-          clusterState.coverage.shows(
+          cluster.coverage.shows(
             .namingServer, on: $0.node, from: facts.span.from, to: mark.at, proof: .nodeEnd
           ).isComplete
         }
       }
       guard !holders.isEmpty else { continue }
       // A node that was cut off still holds a provider that has deregistered.
-      let deregistered = deregistrations(facts, before: mark.at, clusterState)
+      let deregistered = deregistrations(facts, before: mark.at, cluster)
       let held = holders.flatMap { replay in
         publishers(on: replay)
           + replay.transitions.filter { $0.changedAt > mark.at && $0.kind == .gone && isMine($0) }
@@ -250,14 +247,12 @@ extension OperationRules {
       let hasStopped =
         !held.isEmpty
         && held.allSatisfy { old in
-          deregistered.contains { $0.replaces(old, expiredAt: mark.at, clusterState) }
+          deregistered.contains { $0.replaces(old, expiredAt: mark.at, cluster) }
         }
       // A gRPC client's port is not in its lines: with several instances at the address it may have been another's.
-      let address = clusterState.names.address(facts.operation.instance)
-      let neighbours = clusterState.named(
-        facts.operation.service, at: clusterState.names.ip(address))
-      let byAddress = holders.flatMap(publishers)
-        .allSatisfy { clusterState.names.isConnection($0) }
+      let address = cluster.names.address(facts.operation.instance)
+      let neighbours = cluster.named.of(facts.operation.service, at: cluster.names.ip(address))
+      let byAddress = holders.flatMap(publishers).allSatisfy { cluster.names.isConnection($0) }
       let unsure = byAddress && neighbours.count > 1
       return OfflineExpiry(
         line: mark.citation, holders: holders.map(\.node),
@@ -272,10 +267,11 @@ extension OperationRules {
     var at: Instant
 
     /// True if `old` is this connection, or one that its provider had before.
-    func replaces(_ old: ClientID, expiredAt expiry: Instant, _ clusterState: ClusterState) -> Bool
-    {
-      let names = clusterState.names
-      if old == client || names.isStandIn(old) || clusterState.isReconnect(client, replacing: old) {
+    func replaces(_ old: ClientID, expiredAt expiry: Instant, _ cluster: ClusterState) -> Bool {
+      let names = cluster.names
+      if old == client || names.isStandIn(old)
+        || cluster.clients.isReconnect(client, replacing: old)
+      {
         return true
       }
       // The removal that made the record expire was one of this instance.
@@ -287,14 +283,14 @@ extension OperationRules {
 
   /// The deregistrations from the host of an operation's instance before `moment`.
   private func deregistrations(
-    _ facts: OperationFacts, before moment: Instant, _ clusterState: ClusterState
+    _ facts: OperationFacts, before moment: Instant, _ cluster: ClusterState
   ) -> [Deregistration] {
-    let names = clusterState.names
+    let names = cluster.names
     let removed = facts.replays.flatMap(\.transitions)
       .filter { $0.kind == .gone && !$0.byDisconnect }
       .map { Deregistration(client: $0.client, at: $0.changedAt) }
     // A connection that registers and deregisters between two lists leaves no transition.
-    let asked = clusterState.operations.of(facts.operation.service).filter { $0.via == .grpc }
+    let asked = cluster.operations.of(facts.operation.service).filter { $0.via == .grpc }
       .map { Deregistration(client: $0.client, at: $0.opener.at) }
     return (removed + asked).filter {
       $0.at < moment && names.isConnection($0.client) && facts.operation.isAbout($0.client, names)
@@ -302,16 +298,16 @@ extension OperationRules {
   }
 
   /// The finding for a new instance that inherited the offline state of its address.
-  private func inherited(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
+  private func inherited(_ facts: OperationFacts, _ cluster: ClusterState) -> Finding? {
     guard facts.operation.kind == .offline else { return nil }
     var end = facts.end
     // A deregistration ends the window of an offline, not the offline: it holds until the next offline or online.
     if facts.operation.closedBy?.isRemoval == true {
-      let next = clusterState.operations.switches(of: facts.operation.service).first {
+      let next = cluster.operations.switches(of: facts.operation.service).first {
         $0.target.instance == facts.operation.instance && $0.from > facts.span.from
       }
       guard next?.hides ?? true else { return nil }
-      end = min(next?.from ?? clusterState.now, facts.span.to + OperationStore.window)
+      end = min(next?.from ?? cluster.now, facts.span.to + OperationStore.window)
     }
     var births: [(NodeID, VisibilityTransition)] = []
     var graceful = false
@@ -319,11 +315,11 @@ extension OperationRules {
     for replay in facts.replays {
       let mine = replay.transitions.filter {
         $0.changedAt > facts.span.from && $0.changedAt < end
-          && facts.operation.isAbout($0, clusterState.names)
+          && facts.operation.isAbout($0, cluster.names)
       }
       guard let birth = mine.first(where: { $0.kind == .bornHidden }) else { continue }
       // A node that gets a copy of a connection from before the offline has seen no new registration.
-      let (names, client) = (clusterState.names, birth.client)
+      let (names, client) = (cluster.names, birth.client)
       let isCopy =
         !client.isNone && names.isConnection(client)
         && Instant(names.epochMilliseconds(client)) < facts.span.from
@@ -382,7 +378,7 @@ extension OperationRules {
   private func notForwarded(_ facts: OperationFacts, _ about: CauseAnalysis) -> Finding? {
     guard facts.operation.kind.isRemoval, facts.channel == .distro, facts.operation.api >= 2,
       facts.operation.executed == nil, about.executedByOwner == false, !facts.isForwarded,
-      facts.operation.miss == nil, facts.operation.status < 400,
+      facts.operation.miss == nil, facts.operation.wasAccepted,
       // Such a request removed nothing, and would not have done so on any node.
       !about.grpcPublisher, about.unknownClient == nil
     else { return nil }

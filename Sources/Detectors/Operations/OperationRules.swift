@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 /// Evaluates each operation once the time for tracking it has passed: its deliveries, their causes and the resulting
@@ -20,23 +21,23 @@ package struct OperationRules: Detector {
   private var finishedFingerprint = 0
 
   /// Does nothing, because the cluster state turns events into operations.
-  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {}
+  package mutating func observe(_ event: Event, _ cluster: ClusterState) {}
 
   /// Evaluates the operations whose window has ended.
   ///
   /// Call before the cluster state drops their observations.
-  package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
-    Self.update(&results, with: watches.collect(at: now, from: next, clusterState))
+  package mutating func advance(to now: Instant, _ cluster: ClusterState) {
+    Self.update(&results, with: watches.collect(at: now, from: next, cluster))
     var known = HistoryCache()
-    while next < clusterState.operations.nextID {
-      guard let span = clusterState.operations.span(of: next) else {
+    while next < cluster.operations.nextID {
+      guard let span = cluster.operations.span(of: next) else {
         next += 1
         continue
       }
       guard now - span.to >= OperationStore.window - Tolerance.sameRequest else { return }
-      let operation = clusterState.operations[next]
-      servicesByName.learn(clusterState.names)
-      let result = assess(operation, clusterState, &known, seals: true)
+      let operation = cluster.operations[next]
+      servicesByName.learn(cluster.names)
+      let result = assess(operation, cluster, &known, seals: true)
       if let result { store(compacted(result)) }
       watches.close(operation.id, tallies: result?.heartbeats ?? [])
       next += 1
@@ -54,37 +55,34 @@ package struct OperationRules: Detector {
   }
 
   /// The finished results, with the heartbeats that have followed a long offline until now.
-  package func results(at clusterState: ClusterState) -> [OperationResult] {
+  package func results(at cluster: ClusterState) -> [OperationResult] {
     var all = results
-    Self.update(
-      &all, with: watches.lastingTallies(until: clusterState.now + 1, before: next, clusterState))
+    Self.update(&all, with: watches.lastingTallies(until: cluster.now + 1, before: next, cluster))
     return all
   }
 
   /// Evaluates the remaining operations at the end of the input.
-  package mutating func finish(_ clusterState: ClusterState) {
-    servicesByName.learn(clusterState.names)
-    results = results(at: clusterState)
+  package mutating func finish(_ cluster: ClusterState) {
+    servicesByName.learn(cluster.names)
+    results = results(at: cluster)
     var known = HistoryCache()
     // Group by service, so that each is replayed once.
-    let left = (next..<clusterState.operations.nextID)
-      .map { (id: $0, service: clusterState.operations[$0].service.rawValue) }
+    let left = (next..<cluster.operations.nextID)
+      .map { (id: $0, service: cluster.operations[$0].service.rawValue) }
       .sorted { ($0.service, $0.id) < ($1.service, $1.id) }
     var judged: [(id: Int, operationResult: OperationResult)] = []
     for (id, _) in left {
-      guard let operationResult = assess(clusterState.operations[id], clusterState, &known) else {
-        continue
-      }
+      guard let operationResult = assess(cluster.operations[id], cluster, &known) else { continue }
       judged.append((id, compacted(operationResult)))
     }
     for (_, operationResult) in judged.sorted(by: { $0.id < $1.id }) { store(operationResult) }
     watches = HeartbeatWatches()
-    next = clusterState.operations.nextID
+    next = cluster.operations.nextID
   }
 
   mutating func forget(_ retention: Retention) {
     results.removeAll {
-      $0.operation.span?.to ?? .distantPast < retention.limit && !retention.shows($0.operation)
+      !($0.operation.span?.to).happened(since: retention.limit) && !retention.shows($0.operation)
     }
     lists = Set(results.flatMap { [$0.differential] + $0.findings.map(\.alternatives) })
   }
@@ -93,10 +91,10 @@ package struct OperationRules: Detector {
   package func findings(at now: Instant) -> [Finding] { [] }
 
   /// Provisional results for the operations that are still open.
-  package func pending(_ clusterState: ClusterState) -> [OperationResult] {
+  package func pending(_ cluster: ClusterState) -> [OperationResult] {
     var copy = self
     (copy.results, copy.lists) = ([], [])
-    copy.finish(clusterState)
+    copy.finish(cluster)
     return copy.results
   }
 
@@ -132,50 +130,46 @@ package struct OperationRules: Detector {
 
   /// Evaluates one operation against the current cluster state, and `seals` its tracks if their lines are about to expire.
   private func assess(
-    _ operation: Operation, _ clusterState: ClusterState, _ known: inout HistoryCache,
+    _ operation: Operation, _ cluster: ClusterState, _ known: inout HistoryCache,
     seals: Bool = false
   ) -> OperationResult? {
     guard operation.kind != .register else { return nil }
-    if let change = weightChange(by: operation, clusterState) { return change }
+    if let change = weightChange(by: operation, cluster) { return change }
     guard operation.kind != .update else { return nil }
     // The list that suggested an offline was short only for one subscriber.
     guard operation.isLogged || operation.kind == .offline || operation.isUnnamedOffline
     else { return nil }
-    let routine = takesShortPath ? clusterState.routineDeliveries(of: operation) : nil
+    let routine = takesShortPath ? cluster.deliveries.routine(of: operation) : nil
     let history =
-      routine != nil || operation.service.isNone ? nil : known.of(operation.service, clusterState)
+      routine != nil || operation.service.isNone ? nil : known.of(operation.service, cluster)
     let target =
       operation.kind != .write || operation.isUnnamedOffline ? history?.history(of: operation) : nil
     guard
       let facts = OperationFacts(
         operation, watches[operation],
-        deliveries: routine ?? clusterState.deliveries(of: operation, history, target),
-        replays: history?.replays ?? [], clusterState)
+        deliveries: routine ?? cluster.deliveries.all(of: operation, history, target),
+        replays: history?.replays ?? [], cluster)
     else {
       return nil
     }
     var judged = operation
     judged.identified = facts.identified
-    if let back = facts.providerReturn, back < operation.closedAt ?? .distantFuture {
+    if let back = facts.providerReturn, !operation.closedAt.happened(by: back) {
       (judged.closedAt, judged.closedBy) = (back, .register)
     }
     if seals {
-      clusterState.listings.seal(
-        judged, target, in: history, routine: routine?.map(\.from), clusterState)
+      cluster.listings.seal(judged, target, in: history, routine: routine?.map(\.from), cluster)
     }
-    let expired = offlineExpiry(facts, clusterState)
+    let expired = offlineExpiry(facts, cluster)
     let about = CauseAnalysis(
-      facts: facts, executedByOwner: clusterState.isExecutedByOwner(operation),
-      grpcPublisher: grpcPublisher(facts, clusterState),
-      unknownClient: unknownClient(operation, clusterState),
-      verifies: verifies(facts, clusterState),
-      stuck: stuck(facts, clusterState), reads: staleReads(facts, clusterState),
-      largestSkew: skew(clusterState),
-      sharesAddress: sharesAddress(facts, clusterState),
-      twin: twin(facts, clusterState), parallel: parallel(facts, clusterState),
-      isPublishedByItself: isPublishedByItself(facts, clusterState),
+      facts: facts, executedByOwner: cluster.requests.isExecutedByOwner(operation),
+      grpcPublisher: grpcPublisher(facts, cluster),
+      unknownClient: unknownClient(operation, cluster), verifies: verifies(facts, cluster),
+      stuck: stuck(facts, cluster), reads: staleReads(facts, cluster), largestSkew: skew(cluster),
+      sharesAddress: sharesAddress(facts, cluster), twin: twin(facts, cluster),
+      parallel: parallel(facts, cluster), isPublishedByItself: isPublishedByItself(facts, cluster),
       wasThere: expired?.verdict,
-      missedChange: deliveryRules.cause(of: judged, facts.deliveries, clusterState))
+      missedChange: deliveryRules.cause(of: judged, facts.deliveries, cluster))
     let isNamed = !operation.instance.isNone || !operation.client.isNone
     var causes = operation.kind.hides && isNamed ? about.causes() : []
     for index in causes.indices where causes[index].verdict > .notEvaluable {
@@ -184,34 +178,32 @@ package struct OperationRules: Detector {
     let undoing = about.undoing(among: causes)
     facts.tally = HeartbeatTally(facts, undoing: undoing)
     let found =
-      findings(facts, causes, about, expired: expired, undoing: undoing, clusterState)
-      + deliveryRules.findings(of: judged, facts.deliveries, clusterState)
+      findings(facts, causes, about, expired: expired, undoing: undoing, cluster)
+      + deliveryRules.findings(of: judged, facts.deliveries, cluster)
     return OperationResult(
       operation: judged, deliveries: facts.deliveries, differential: causes,
-      findings: found.map { $0.about(judged, facts.deliveries, causes, clusterState) },
+      findings: found.map { $0.about(judged, facts.deliveries, causes, cluster) },
       fate: RequestFate(
         undoing: undoing, expiry: expired, hadNoEffect: about.lackOfEffect(among: causes) != nil,
         isV1: facts.isV1),
       heartbeats: operation.kind == .write
-        ? watches.tallies(ofCandidates: operation, clusterState) : [facts.tally].compactMap(\.self))
+        ? watches.tallies(ofCandidates: operation, cluster) : [facts.tally].compactMap(\.self))
   }
 
   /// The result for a request that changed only an instance's weight; nil for any other.
   ///
   /// The console always sends `enabled` too, so such a request can look like an online.
-  private func weightChange(by operation: Operation, _ clusterState: ClusterState)
-    -> OperationResult?
-  {
-    guard operation.status < 400, operation.kind == .update || operation.kind == .online else {
+  private func weightChange(by operation: Operation, _ cluster: ClusterState) -> OperationResult? {
+    guard operation.wasAccepted, operation.kind == .update || operation.kind == .online else {
       return nil
     }
     var updated = operation
-    if let mark = clusterState.weightChange(by: operation) {
+    if let mark = cluster.requests.weightChange(by: operation) {
       updated.weight = mark.weight
       updated.formerWeight = mark.formerWeight
       updated.evidence.append(mark.citation)
       // If the instance was offline before, the request really was an online.
-      let isOnline = clusterState.recent.flips.contains {
+      let isOnline = cluster.recent.flips.contains {
         $0.instance == operation.instance && !$0.disabled
           && abs($0.at - mark.at) <= Tolerance.sameMoment
       }
@@ -226,26 +218,26 @@ package struct OperationRules: Detector {
   // MARK: cluster state queries
 
   /// Finds a service with the same name in another namespace or group that holds the requested address.
-  private func twin(_ facts: OperationFacts, _ clusterState: ClusterState) -> CauseAnalysis
+  private func twin(_ facts: OperationFacts, _ cluster: ClusterState) -> CauseAnalysis
     .SameNameService?
   {
     let operation = facts.operation
-    guard operation.kind.hides || operation.kind == .online, operation.status < 400,
+    guard operation.kind.hides || operation.kind == .online, operation.wasAccepted,
       !operation.instance.isNone,
       facts.deliveries.allSatisfy({ $0.reason == .absent || $0.state == .notEvaluable })
     else { return nil }
     let isSeen = facts.deliveries.contains { $0.reason == .absent }
     guard isSeen || facts.replays.isEmpty else { return nil }
-    let address = clusterState.names.address(operation.instance)
-    for other in servicesByName.of(operation.service, clusterState.names)
+    let address = cluster.names.address(operation.instance)
+    for other in servicesByName.of(operation.service, cluster.names)
     where other != operation.service {
       var theirs = operation
       theirs.service = other
-      theirs.instance = clusterState.names.knownInstance(other, address) ?? .none
+      theirs.instance = cluster.names.knownInstance(other, address) ?? .none
       guard !theirs.instance.isNone else { continue }
-      if ServiceHistory(linesOf: other, clusterState).wasHeld(theirs, at: facts.span.from) {
+      if ServiceHistory(linesOf: other, cluster).wasHeld(theirs, at: facts.span.from) {
         return CauseAnalysis.SameNameService(
-          location: "\(clusterState.names.namespace(other)) / \(clusterState.names.group(other))",
+          location: "\(cluster.names.namespace(other)) / \(cluster.names.group(other))",
           isSeen: isSeen)
       }
     }
@@ -254,60 +246,60 @@ package struct OperationRules: Detector {
 
   /// Requests on other instances of the service that may have run at the same time: 1.x reads, changes and writes the
   /// whole list (docs/contributing/nacos.md, Storage).
-  private func parallel(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
+  private func parallel(_ facts: OperationFacts, _ cluster: ClusterState) -> [Citation] {
     guard facts.isV1, facts.operation.kind == .offline else { return [] }
-    return clusterState.operations.of(facts.operation.service).filter { other in
-      guard other.id != facts.operation.id, other.kind != .write, other.status < 400,
+    return cluster.operations.of(facts.operation.service).filter { other in
+      guard other.id != facts.operation.id, other.kind != .write, other.wasAccepted,
         other.instance != facts.operation.instance, let span = other.span
       else { return false }
       return span.from <= facts.span.to && span.to >= facts.span.from
     }.map { Citation($0.opener) }
   }
 
-  private func grpcPublisher(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+  private func grpcPublisher(_ facts: OperationFacts, _ cluster: ClusterState) -> Bool {
     guard facts.operation.kind.isRemoval, !facts.operation.instance.isNone else { return false }
     return facts.replays.contains { replay in
-      replay.heldByConnection(facts.operation, at: facts.span.from, clusterState.names)
+      replay.heldByConnection(facts.operation, at: facts.span.from, cluster.names)
     }
   }
 
-  private func unknownClient(_ operation: Operation, _ clusterState: ClusterState) -> Citation? {
+  private func unknownClient(_ operation: Operation, _ cluster: ClusterState) -> Citation? {
     guard operation.kind.isRemoval, let span = operation.span, !operation.instance.isNone else {
       return nil
     }
-    let address = clusterState.names.address(operation.instance)
-    return clusterState.recent.unknownRemovals.first {
-      $0.node == span.node && clusterState.names.address($0.client) == address
+    let address = cluster.names.address(operation.instance)
+    return cluster.recent.unknownRemovals.first {
+      $0.node == span.node && cluster.names.address($0.client) == address
         && $0.at >= span.from - 2 * Tolerance.requestLine
         && $0.at <= span.to + 2 * Tolerance.requestLine
     }?.citation
   }
 
-  private func sharesAddress(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+  private func sharesAddress(_ facts: OperationFacts, _ cluster: ClusterState) -> Bool {
     let operation = facts.operation
     let returned = facts.returned.compactMap(\.back?.client)
-    guard returned.contains(where: { clusterState.names.isConnection($0) }) else { return false }
+    guard returned.contains(where: { cluster.names.isConnection($0) }) else { return false }
     let republished = clients(of: facts.deliveries).contains {
-      clusterState.republished($0, operation.service) != nil
+      cluster.clients.republished($0, operation.service) != nil
     }
     if republished { return true }
-    let ip = operation.target.host(clusterState.names)
-    return clusterState.named(operation.service, at: ip).count > 1
+    let ip = operation.target.host(cluster.names)
+    return cluster.named.of(operation.service, at: ip).count > 1
   }
 
   /// True if the reappeared instance was registered again by its own connection, rather than restored by a peer.
-  private func isPublishedByItself(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+  private func isPublishedByItself(_ facts: OperationFacts, _ cluster: ClusterState) -> Bool {
     guard let back = facts.firstReturn else { return false }
     // Clock uncertainty can put a copy's timestamp before the original's.
     let window = facts.span.from...back + Tolerance.listRebuild
     return clients(of: facts.returned).contains { client in
-      if let again = clusterState.republished(client, facts.operation.service),
+      if let again = cluster.clients.republished(client, facts.operation.service),
         window.contains(again)
       {
         return true
       }
       return facts.replays.contains { replay in
-        clusterState.isNative(client, on: replay.node)
+        cluster.clients.isNative(client, on: replay.node)
           && replay.transitions.contains {
             $0.client == client && window.contains($0.changedAt) && $0.kind.isArrival
           }
@@ -322,42 +314,40 @@ package struct OperationRules: Detector {
   }
 
   /// Copies of the operation's client that a node fetched from a peer between the removal and the return.
-  private func verifies(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
+  private func verifies(_ facts: OperationFacts, _ cluster: ClusterState) -> [Citation] {
     facts.returned.flatMap { delivery -> [Citation] in
       guard let back = delivery.back?.changedAt else { return [] }
-      return clusterState.recent.installed.filter {
+      return cluster.recent.installed.filter {
         $0.node == delivery.node && $0.at >= back - Tolerance.sameRequest
           && $0.at <= back + Tolerance.oneChange
           // A newer connection is not a copy of the removed instance.
-          && clusterState.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds
+          && cluster.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds
             + NacosTiming.clientReconnect
-          && facts.operation.isAbout($0.client, clusterState.names)
+          && facts.operation.isAbout($0.client, cluster.names)
       }.map(\.citation)
     }
   }
 
   /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries it.
-  private func stuck(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
+  private func stuck(_ facts: OperationFacts, _ cluster: ClusterState) -> [Citation] {
     guard facts.operation.kind != .write, let group = facts.channel.group else { return [] }
     let nodes = facts.deliveries.filter {
       $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
     }.map(\.node)
     guard !nodes.isEmpty else { return [] }
     let (from, to) = (facts.span.from - Tolerance.raftNotice, facts.end)
-    let votes = clusterState.recent.preVotes.filter { vote in
+    let votes = cluster.recent.preVotes.filter { vote in
       vote.at >= from && vote.at <= to && nodes.contains(vote.node)
-        && clusterState.names.text(vote.group) == group.rawValue
+        && cluster.names.text(vote.group) == group.rawValue
     }
     return votes.suffix(3).map(\.citation)
   }
 
   /// Reads of the service's console page that a node answered after the operation but before it showed the change.
-  func staleReads(_ facts: OperationFacts, _ clusterState: ClusterState) -> [CauseAnalysis
-    .StaleRead]
-  {
-    guard facts.operation.status < 400, facts.isApplied else { return [] }
+  func staleReads(_ facts: OperationFacts, _ cluster: ClusterState) -> [CauseAnalysis.StaleRead] {
+    guard facts.operation.wasAccepted, facts.isApplied else { return [] }
     var found: [CauseAnalysis.StaleRead] = []
-    let pages = clusterState.recent.pages(of: facts.operation.service).filter { $0.status == 200 }
+    let pages = cluster.recent.pages(of: facts.operation.service).filter { $0.status == 200 }
     for delivery in facts.deliveries where delivery.reconnectedAt == nil && !pages.isEmpty {
       guard let visible = delivery.to else { continue }
       let reads = pages.filter { $0.node == delivery.node }
@@ -379,10 +369,10 @@ package struct OperationRules: Detector {
     return found
   }
 
-  private func skew(_ clusterState: ClusterState) -> Int64? {
+  private func skew(_ cluster: ClusterState) -> Int64? {
     var largest: Int64 = 0
-    for node in clusterState.servers {
-      guard let bound = clusterState.clock(node) else { return nil }
+    for node in cluster.servers {
+      guard let bound = cluster.clocks.bounds(of: node) else { return nil }
       // Include the uncertainty of the estimate.
       largest = max(largest, Int64(max(abs(bound.low), abs(bound.high))))
     }
@@ -393,17 +383,15 @@ package struct OperationRules: Detector {
   ///
   /// The owner is a hash over the healthy members (`DistroMapper`), by service on 1.x and by ip:port later; what is
   /// published over gRPC belongs to the node that holds the connection, and what raft carries has no owner.
-  func ownerMoved(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
+  func ownerMoved(_ facts: OperationFacts, _ cluster: ClusterState) -> Finding? {
     let operation = facts.operation
     guard !facts.memberChanges.isEmpty, !operation.instance.isNone, operation.via != .grpc,
-      operation.status < 500,
+      !operation.isServerError,
       facts.channel == .distro, facts.isV1 || !(facts.beats.isEmpty && facts.posts.isEmpty)
     else { return nil }
-    let tag = clusterState.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
+    let tag = cluster.requests.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
     // A much later owner change is irrelevant if the operation was applied everywhere in time and stayed in force.
-    let isOdd =
-      facts.isLate || !facts.returned.isEmpty
-      || operation.status >= 400
+    let isOdd = facts.isLate || !facts.returned.isEmpty || !operation.wasAccepted
     let until = facts.span.to + (isOdd ? Tolerance.ownerChange : Tolerance().split)
     var moved: [Membership.MemberListChange] = []
     var owners: (before: String, after: String)?
@@ -417,8 +405,8 @@ package struct OperationRules: Detector {
     guard let owners, let first = moved.first, let last = moved.last else { return nil }
     return Finding(
       rule: .ownerMoved, severity: .notice, verdict: .proved, began: min(first.at, facts.span.from),
-      ended: max(last.at, facts.span.to), from: clusterState.node(of: owners.before) ?? .none,
-      to: clusterState.node(of: owners.after) ?? .none, affected: Set(moved.map(\.node)).sorted(),
+      ended: max(last.at, facts.span.to), from: cluster.node(of: owners.before) ?? .none,
+      to: cluster.node(of: owners.after) ?? .none, affected: Set(moved.map(\.node)).sorted(),
       measured: [.changes: Int64(moved.count)], evidence: moved.prefix(4).map(\.citation),
       detail: owners.after)
   }

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 /// What became of an offline or removal apart from its deliveries.
@@ -46,7 +47,7 @@ extension CauseAnalysis {
 
   /// The likeliest of the `causes` of a return; nil if the instance stayed away.
   func undoing(among causes: [CandidateCause]) -> CandidateCause? {
-    guard operation.kind.hides, operation.status < 400,
+    guard operation.kind.hides, operation.wasAccepted,
       !returned.isEmpty || facts.compensation != nil || facts.isOvertaken
     else { return nil }
     var best: CandidateCause?
@@ -70,7 +71,7 @@ extension CauseAnalysis {
   /// The cause of an HTTP DELETE that changed nothing; nil for any other request.
   func lackOfEffect(among causes: [CandidateCause]) -> CandidateCause? {
     guard let cause = causes.first(where: { $0.name == .deleteHadNoEffect }),
-      cause.verdict >= .possible, operation.status < 400
+      cause.verdict >= .possible, operation.wasAccepted
     else { return nil }
     let isShown = facts.deliveries.contains { $0.state == .notApplied }
     let isUnlogged = operation.kind == .delete && facts.mayPredateLogs

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 import Primitives
 
 /// Compares the last request for each instance with what the running nodes list at the end of the logs.
@@ -23,7 +24,7 @@ package struct UnfinishedRequests {
     }
   }
 
-  private let clusterState: ClusterState
+  private let cluster: ClusterState
   private let results: [OperationResult]
   private let end: Instant
   private let records: InstanceRecords
@@ -50,24 +51,22 @@ package struct UnfinishedRequests {
   /// By the id of an undone operation, the ids of the requests that may have put its instance online.
   private var possibleOnlines: [Int: [Int]] = [:]
 
-  /// Evaluates the requests against the cluster state at `clusterState.closing`.
+  /// Evaluates the requests against the cluster state at `cluster.closing`.
   package init(
-    _ operationResults: [OperationResult], _ clusterState: ClusterState,
-    records: InstanceRecords? = nil
+    _ operationResults: [OperationResult], _ cluster: ClusterState, records: InstanceRecords? = nil
   ) {
-    self.clusterState = clusterState
+    self.cluster = cluster
     self.results = operationResults
-    end = clusterState.closing
+    end = cluster.closing
     if let records, records.history.moment == end {
       self.records = records
     } else {
-      let history = ClusterHistory(
-        clusterState, problems: records?.history.problems ?? [], until: end)
+      let history = ClusterHistory(cluster, problems: records?.history.problems ?? [], until: end)
       self.records = InstanceRecords(
         history, store: records?.store ?? ListingStore(), operationResults)
     }
     hidden = operationResults.borrowed.filter {
-      $0.operation.kind == .write && $0.operation.status < 400
+      $0.operation.kind == .write && $0.operation.wasAccepted
     }
     .compactMap { one in one.operation.span.map { ($0, one.operation.service, one.operation.id) } }
     .sorted { $0.span.to < $1.span.to }
@@ -90,7 +89,7 @@ package struct UnfinishedRequests {
     }
     explainReturns()
     let clicks = operationResults.indices.filter {
-      operationResults[$0].operation.kind == .write && operationResults[$0].operation.status >= 400
+      operationResults[$0].operation.kind == .write && !operationResults[$0].operation.wasAccepted
     }
     if !clicks.isEmpty {
       let retries = ClickRetries(operationResults)
@@ -117,7 +116,7 @@ package struct UnfinishedRequests {
     // Clients deregister when everything is shut down, and an online that failed changed nothing.
     if operation.kind == .deregister { return span.from <= end }
     return operation.kind.hides
-      || operation.kind == .online && operation.status < 400 && operation.miss == nil
+      || operation.kind == .online && operation.wasAccepted && operation.miss == nil
   }
 
   /// The findings of an operation, marked as healed if a later request superseded it or no node lists the instance any
@@ -161,7 +160,7 @@ package struct UnfinishedRequests {
     let deregistration = results.borrowed.first {
       $0.operation.via == .grpc && $0.operation.service == operation.service
         && $0.operation.opener.at >= span.from
-        && operation.isAbout($0.operation.client, clusterState.names)
+        && operation.isAbout($0.operation.client, cluster.names)
     }
     let single = operation.kind.hides ? [latest, click, deregistration?.operation.id] : [latest]
     return single.compactMap(\.self) + possibleOnlines[operation.id, default: []]
@@ -170,26 +169,24 @@ package struct UnfinishedRequests {
   /// True if a deregistered client registered again, or may have after a restart that the access logs do not cover.
   private func isRegisteredAgain(_ operation: Operation) -> Bool {
     guard operation.kind == .deregister, !operation.instance.isNone else { return false }
-    return clusterState.operations[operation.id].postedAgainAt != nil
-      || clusterState.servers.allSatisfy {
-        let start = clusterState.state(of: $0).processStart
-        return clusterState.coverage.shows(.access, on: $0, at: start, proof: .end) == .endsEarlier
+    return cluster.operations[operation.id].postedAgainAt != nil
+      || cluster.servers.allSatisfy {
+        let start = cluster.nodes[$0].processStart
+        return cluster.coverage.shows(.access, on: $0, at: start, proof: .end) == .endsEarlier
       }
   }
 
   /// The first registration that came too long after a removal to be a failure of it.
   private func newStart(after operation: Operation) -> Instant? {
-    clusterState.registrationTimes(after: operation.id).first {
-      $0 > clusterState.windowEnd(operation)
+    cluster.requests.registrationTimes(after: operation.id).first {
+      $0 > cluster.requests.windowEnd(operation)
     }
   }
 
   /// True if all nodes restarted after a removal missed its instance, and none lists it now.
   private func isGoneSinceStart(_ operation: Operation) -> Bool {
     operation.miss != nil && done.contains(operation.id)
-      && clusterState.servers.allSatisfy {
-        clusterState.state(of: $0).processStart > operation.span?.to ?? end
-      }
+      && cluster.servers.allSatisfy { cluster.nodes[$0].processStart > operation.span?.to ?? end }
   }
 
   /// The time at which a later request superseded an operation, or nil.
@@ -197,7 +194,7 @@ package struct UnfinishedRequests {
   /// It must target the same instance or, if the operation missed, the same address.
   private func replacement(of operation: Operation, _ rule: Rule) -> Instant? {
     if let next = operation.closedAt ?? newStart(after: operation) { return next }
-    let names = clusterState.names
+    let names = cluster.names
     let keys =
       rule != .operationMissedTarget
       ? [TargetKey(operation)]
@@ -205,7 +202,7 @@ package struct UnfinishedRequests {
         !$0.instance.isNone && names.address($0.instance) == names.address(operation.instance)
           && names.serviceName($0.service) == names.serviceName(operation.service)
       }
-    return keys.compactMap { last[$0] }.filter { results[$0].operation.status < 400 }
+    return keys.compactMap { last[$0] }.filter { results[$0].operation.wasAccepted }
       .map(began).filter { $0 > operation.span?.from ?? end }.min()
   }
 
@@ -214,7 +211,7 @@ package struct UnfinishedRequests {
   private mutating func stillShown(_ operationResult: OperationResult) -> UnresolvedIssue? {
     let operation = operationResult.operation
     guard operation.closedBy?.hides != false else { return nil }
-    let hasFailed = operation.status >= 400
+    let hasFailed = !operation.wasAccepted
     var lagging: [NodeID] = []
     operationResult.deliveries.borrowed.visit { if $0.isPending { lagging.append($0.node) } }
     guard let span = operation.span,
@@ -223,18 +220,17 @@ package struct UnfinishedRequests {
       return nil
     }
     let back = operationResult.deliveries.borrowed.filter {
-      $0.back != nil && $0.backEnded?.changedAt ?? .distantFuture > end
+      $0.back != nil && !($0.backEnded?.changedAt).happened(by: end)
     }
-    if operation.via == .grpc, clusterState.isReconnect(operation.client) {
+    if operation.via == .grpc, cluster.clients.isReconnect(operation.client) {
       let twice = records.lastListings(after: operation).filter {
         $0.isShown == true && $0.reason == .heldTwice
       }
       if !twice.isEmpty {
         var open = UnresolvedIssue(.heldTwice, of: operation, twice, since: nil)
-        open.isCertain = !clusterState.mayBeProxy(clusterState.names.ip(operation.client))
+        open.isCertain = !cluster.clients.mayBeProxy(cluster.names.ip(operation.client))
         open.subject.instance =
-          clusterState.onlyNamed(operation.service, at: clusterState.names.ip(operation.client))
-          ?? .none
+          cluster.named.only(operation.service, at: cluster.names.ip(operation.client)) ?? .none
         return open
       }
     }
@@ -260,9 +256,9 @@ package struct UnfinishedRequests {
     var open = UnresolvedIssue(reason, of: operation, shown, since: since)
     open.evidence.insert(contentsOf: back.flatMap { $0.back?.evidence ?? [] }, at: 1)
     // gRPC ports are not logged, so the request may have meant another instance on the same host.
-    let host = clusterState.names.ip(operation.instance)
+    let host = cluster.names.ip(operation.instance)
     let isAlone =
-      operation.instance.isNone || clusterState.named(operation.service, at: host).count < 2
+      operation.instance.isNone || cluster.named.of(operation.service, at: host).count < 2
     guard isAlone || reason != .withoutEffect else { return nil }
     let isRefuted = operationResult.deliveries.contains {
       open.nodes.contains($0.node) && !$0.isBehind
@@ -285,9 +281,7 @@ package struct UnfinishedRequests {
       // Without pushed lists, a later click that took it offline would go unseen.
       && (shown.contains(where: \.logsOfflines) || !isClicked(operation.service, after: span.to))
       // After a restart, only the node's own lines show what it holds.
-      && shown.contains {
-        $0.isShown == true || clusterState.state(of: $0.node).processStart <= span.to
-      }
+      && shown.contains { $0.isShown == true || cluster.nodes[$0.node].processStart <= span.to }
     if reason == .undone, !isProved(reason, operationResult, back) {
       // The lines of one node say nothing about the others if the cause is unknown.
       if shown.contains(where: { $0.step.certainty == .logged }) {
@@ -305,7 +299,7 @@ package struct UnfinishedRequests {
     guard let from = offline.span?.from, let arrival else { return false }
     let (all, end) = (clientRequests[offline.service] ?? [], max(from, arrival))
     return all[all.partitioningIndex { $0.at >= from }..<all.partitioningIndex { $0.at > end }]
-      .contains { offline.isAbout($0.client, clusterState.names) }
+      .contains { offline.isAbout($0.client, cluster.names) }
   }
 
   /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.
@@ -344,13 +338,13 @@ package struct UnfinishedRequests {
     var lagging = operationResult.deliveries.filter(\.isPending).map(\.node)
     guard !lagging.isEmpty else { return nil }
     // Its instance may have been identified since the click was judged.
-    let click = clusterState.operations[operationResult.operation.id]
+    let click = cluster.operations[operationResult.operation.id]
     let behind = records.lastListings(after: click, pendingOn: lagging).filter {
       $0.isShown != false
     }
     lagging = lagging.filter(behind.map(\.node).contains)
     let certain = behind.filter { $0.isShown == true }.map(\.node).filter(lagging.contains)
-    guard !lagging.isEmpty, !certain.isEmpty || end < clusterState.windowEnd(click) else {
+    guard !lagging.isEmpty, !certain.isEmpty || end < cluster.requests.windowEnd(click) else {
       return nil
     }
     var open = UnresolvedIssue(.neverArrived, of: click, [], since: nil)
@@ -364,16 +358,16 @@ package struct UnfinishedRequests {
   ) -> Bool {
     guard reason == .undone || reason == .registeredAgain else { return true }
     // The request that put it online may be in logs that were not read.
-    guard clusterState.unreadMemberCount(at: end) == 0 else { return false }
+    guard cluster.coverage.unreadMemberCount(at: end) == 0 else { return false }
     if reason == .registeredAgain { return operationResult.operation.kind == .delete }
     if operationResult.fate.lostStateAt != nil { return true }
     // Only naming-server.log tells a lost offline from one that Nacos deleted after its instance had left.
     guard
       operationResult.operation.kind != .offline
-        || back.contains(where: { clusterState.coverage.has(.namingServer, on: $0.node) })
+        || back.contains(where: { cluster.coverage.has(.namingServer, on: $0.node) })
     else { return false }
     // A reappeared gRPC instance may have another port, unless a line names the cause.
-    return !back.contains { $0.back.map { clusterState.names.isConnection($0.client) } ?? false }
+    return !back.contains { $0.back.map { cluster.names.isConnection($0.client) } ?? false }
       || operationResult.findings.contains { $0.severity == .critical && $0.verdict >= .likely }
   }
 
@@ -405,7 +399,7 @@ package struct UnfinishedRequests {
       done.insert(operation.id)
     } else if operationResult.fate.hadNoEffect {
       return UnresolvedIssue(.nothingRemoved, of: operation, standings, since: nil)
-    } else if operation.status >= 400, operation.kind != .deregister,
+    } else if !operation.wasAccepted, operation.kind != .deregister,
       !operationResult.deliveries.contains(where: { $0.state == .applied }),
       !isReplaced(operation, at: end)
     {
@@ -418,7 +412,7 @@ package struct UnfinishedRequests {
   private func hasDisconnected(after operation: Operation) -> Bool {
     guard !operation.instance.isNone, let span = operation.span else { return false }
     return records.history.lives.hasDisconnected(
-      clusterState.names.ip(operation.instance), after: span.to)
+      cluster.names.ip(operation.instance), after: span.to)
   }
 
   /// Whether somebody made a click after `moment` that may have been about `service`.
@@ -438,7 +432,7 @@ package struct UnfinishedRequests {
     _ standings: [LastListing]
   ) -> (UnresolvedIssue.Reason, Instant?) {
     // A failed request removed nothing, so nothing came back.
-    if operationResult.operation.status >= 400 { return (.failed, nil) }
+    if !operationResult.operation.wasAccepted { return (.failed, nil) }
     switch operationResult.operation.miss {
     case .kind: return (.otherKind, nil)
     case .cluster: return (.otherCluster, nil)
@@ -501,10 +495,10 @@ package struct UnfinishedRequests {
         $0.span.from <= time.upperBound
           && ($0.service.isNone || $0.service == one.subject.service)
       }
-    let names = clusterState.names
+    let names = cluster.names
     let host = names.ip(one.subject.instance)
-    let onlines = clusterState.operations.of(one.subject.service).filter { other in
-      guard other.kind == .online, other.status < 400, let span = other.span else { return false }
+    let onlines = cluster.operations.of(one.subject.service).filter { other in
+      guard other.kind == .online, other.wasAccepted, let span = other.span else { return false }
       return time.overlaps(span.from...span.to) && names.ip(other.instance) == host
     }
     return clicks.map(\.id) + onlines.map(\.id)

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 import Primitives
 
 extension Finding.Subject {
@@ -22,12 +23,12 @@ package enum UnresolvedIssues {
   /// The issues from the last requests and from empty services, certain ones first, then by time.
   package static func of(
     _ requests: UnfinishedRequests, _ findings: [Finding], problems: [NodeProblem] = [],
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) -> [UnresolvedIssue] {
     func rank(_ one: UnresolvedIssue) -> (Int, Instant, Int) {
       (one.isCertain ? 0 : 1, one.since, one.operation)
     }
-    let empty = EmptyServiceIssues(problems: problems, clusterState: clusterState).all(findings)
+    let empty = EmptyServiceIssues(problems: problems, cluster: cluster).all(findings)
     return (requests.open + empty).sorted { rank($0) < rank($1) }
   }
 }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Decides which of the services that have no instance when the logs end need attention.
@@ -10,25 +11,24 @@ struct EmptyServiceIssues {
   private static let settling = UnresolvedIssues.settling
 
   let problems: [NodeProblem]
-  let clusterState: ClusterState
+  let cluster: ClusterState
 
   /// The issues from the `service-empty` findings, and from the services that became empty too late for one.
   func all(_ findings: [Finding]) -> [UnresolvedIssue] {
-    let end = clusterState.closing
+    let end = cluster.closing
     let reported = findings.filter { $0.rule == .serviceEmpty }
     let known = Set(reported.map(\.subject.service))
-    let recent = clusterState.emptied(at: end).filter { !known.contains($0.service) }
+    let recent = cluster.services.emptied(at: end).filter { !known.contains($0.service) }
     let issues =
       reported.compactMap { issue(of: $0, at: end) } + recent.compactMap { issue(of: $0, at: end) }
     // Dubbo lists its consumers as services, which nobody calls.
-    return issues.filter {
-      !clusterState.names.serviceName($0.subject.service).hasPrefix("consumers:")
-    }.map(markedIfMoved)
+    return issues.filter { !cluster.names.serviceName($0.subject.service).hasPrefix("consumers:") }
+      .map(markedIfMoved)
   }
 
   /// Marks an empty service as moved if it is available in another namespace.
   private func markedIfMoved(_ empty: UnresolvedIssue) -> UnresolvedIssue {
-    guard empty.reason != .takenOffline, let twin = clusterState.twin(of: empty.subject.service)
+    guard empty.reason != .takenOffline, let twin = cluster.services.twin(of: empty.subject.service)
     else { return empty }
     var moved = empty
     (moved.reason, moved.twin) = (.moved, twin)
@@ -43,8 +43,8 @@ struct EmptyServiceIssues {
         hadSeveral: finding.measured[.instances] ?? 1 > 1, isRequested: !finding.operated.isNone)
     else { return nil }
     // A service that ended long ago, or before the machine was switched off, is no longer needed.
-    let off = end - since - clusterState.idlePeriods.awake(from: since, to: end)
-    let areNew = clusterState.servers.allSatisfy { clusterState.state(of: $0).processStart > since }
+    let off = end - since - cluster.idlePeriods.awake(from: since, to: end)
+    let areNew = cluster.servers.allSatisfy { cluster.nodes[$0].processStart > since }
     let isOld = end - since > UnresolvedIssues.longAgo
     let isPast =
       finding.severity > .notice ? isOld && areNew : isOld || off >= Self.switchedOff && areNew
@@ -56,12 +56,12 @@ struct EmptyServiceIssues {
       evidence: finding.evidence.suffix(1))
   }
 
-  private func issue(of service: ClusterState.EmptyService, at end: Instant) -> UnresolvedIssue? {
-    let (variant, request) = clusterState.cause(of: service)
-    let first = clusterState.servers.compactMap { clusterState.state(of: $0).firstSeen }.min()
+  private func issue(of service: EmptyService, at end: Instant) -> UnresolvedIssue? {
+    let (variant, request) = service.cause(cluster)
+    let first = cluster.servers.compactMap { cluster.nodes[$0].firstSeen }.min()
     // In a short excerpt, the last lines are the ones that the user cares about.
     let isExcerpt = end - (first ?? end) < 3 * Self.settling
-    let isLostInRestart = variant == .starting && !clusterState.isStandalone
+    let isLostInRestart = variant == .starting && !cluster.isStandalone
     // An expired instance was gone long before its removal.
     guard variant == .silent || isExcerpt || end - service.last.changedAt > Self.settling,
       let reason = reason(
@@ -71,7 +71,7 @@ struct EmptyServiceIssues {
     else { return nil }
     return UnresolvedIssue(
       kind: .empty, reason: reason, isCertain: reason == .takenOffline,
-      subject: Finding.Subject(service: service.service), nodes: clusterState.servers,
+      subject: Finding.Subject(service: service.service), nodes: cluster.servers,
       since: service.last.from, hidden: service.hidden, evidence: service.last.evidence)
   }
 
@@ -88,10 +88,10 @@ struct EmptyServiceIssues {
     case .asked: return hadSeveral ? .deregistered : nil
     case _ where wasRefused(service, before: moment): return nil
     // Beside a standalone server, the only provider is often killed on purpose.
-    case _ where clusterState.isStandalone && !hadSeveral && !isInFault(moment): return nil
+    case _ where cluster.isStandalone && !hadSeveral && !isInFault(moment): return nil
     // In a fault, an old copy from a peer is logged like a deregistration.
     case .left:
-      return !isRequested && !clusterState.isStandalone && isInFault(moment) ? .vanished : nil
+      return !isRequested && !cluster.isStandalone && isInFault(moment) ? .vanished : nil
     // One process that exits was usually stopped; all of several may as well have crashed.
     case .closed: return hadSeveral || isInFault(moment) ? .lost : nil
     case .silent, .disconnected: return .lost
@@ -101,8 +101,8 @@ struct EmptyServiceIssues {
 
   /// True if a provider had just tried to deregister in vain; it left all the same.
   private func wasRefused(_ service: ServiceID, before moment: Instant) -> Bool {
-    clusterState.operations.of(service).contains {
-      guard $0.kind == .deregister, $0.status >= 400, let span = $0.span else { return false }
+    cluster.operations.of(service).contains {
+      guard $0.kind == .deregister, !$0.wasAccepted, let span = $0.span else { return false }
       return span.from <= moment && moment - span.to <= Tolerance.beatExpiry + Tolerance.oneExpiry
     }
   }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Tracks the periods in which services have no instance.
@@ -58,44 +59,43 @@ struct EmptyServiceTracker: Sendable {
   }
 
   /// Evaluates the services that have been empty for `length` ms, and checks which have recovered.
-  mutating func poll(at second: Instant, after length: Int64, _ clusterState: ClusterState) {
+  mutating func poll(at second: Instant, after length: Int64, _ cluster: ClusterState) {
     for (service, moment) in suspects where second - moment >= length {
       suspects[service] = nil
-      judge(service, at: second, after: length, clusterState)
+      judge(service, at: second, after: length, cluster)
     }
     guard second >= nextPoll else { return }
     nextPoll = second + Self.pollMs
-    close(at: second, clusterState)
+    close(at: second, cluster)
   }
 
   /// Ends the empty period of each service that has an instance again.
-  mutating func close(at second: Instant, _ clusterState: ClusterState) {
-    for service in clusterState.takeChangedServices() {
+  mutating func close(at second: Instant, _ cluster: ClusterState) {
+    for service in cluster.services.takeChangedServices() {
       let open = gaps[service].flatMap { $0.ended == nil ? $0 : nil }
-      guard open != nil || forgotten[service] != nil, clusterState.isOffered(service) else {
+      guard open != nil || forgotten[service] != nil, cluster.services.isOffered(service) else {
         continue
       }
       forgotten[service] = nil
       guard let open else { continue }
       let polled = max(open.since, second - Self.pollMs)
-      gaps[service]?.ended = clusterState.firstAddition(to: service, after: polled) ?? second
+      gaps[service]?.ended = cluster.services.firstAddition(to: service, after: polled) ?? second
     }
   }
 
   private mutating func judge(
-    _ service: ServiceID, at second: Instant, after length: Int64, _ clusterState: ClusterState
+    _ service: ServiceID, at second: Instant, after length: Int64, _ cluster: ClusterState
   ) {
-    guard let emptied = clusterState.emptied(service, at: second),
-      !emptied.last.byRestart || clusterState.isStandalone,
-      let citation = emptied.last.evidence.first
+    guard let emptied = cluster.services.emptied(service, at: second),
+      !emptied.last.byRestart || cluster.isStandalone, let citation = emptied.last.evidence.first
     else { return }
     // The service had an instance in the meantime.
     guard second - emptied.last.changedAt >= length else {
       suspects[service] = emptied.last.changedAt
       return
     }
-    let (variant, asked) = clusterState.cause(of: emptied)
-    let names = clusterState.names
+    let (variant, asked) = emptied.cause(cluster)
+    let names = cluster.names
     var detail = names.text(names.address(emptied.last.instance))
     if emptied.last.instance.isNone { detail = names.text(emptied.last.client) }
     if let asked, variant == .asked || variant == .offline { detail = names.text(asked.remote) }
@@ -132,15 +132,15 @@ struct EmptyServiceTracker: Sendable {
   /// Evaluates the services that became empty just before a standalone node's logs end.
   ///
   /// Clusters are skipped because their nodes may still disagree.
-  mutating func judgeLast(_ clusterState: ClusterState) {
-    guard clusterState.isStandalone else { return }
-    for (service, moment) in suspects where moment <= clusterState.closing {
-      judge(service, at: clusterState.now, after: .min, clusterState)
+  mutating func judgeLast(_ cluster: ClusterState) {
+    guard cluster.isStandalone else { return }
+    for (service, moment) in suspects where moment <= cluster.closing {
+      judge(service, at: cluster.now, after: .min, cluster)
     }
     for (service, gap) in forgotten
     where gaps[service].map({ $0.ended != nil }) ?? true
       && gap.nodes.allSatisfy({
-        clusterState.coverage.showsReregistrations(on: $0, until: clusterState.closing)
+        cluster.coverage.showsReregistrations(on: $0, until: cluster.closing)
       })
     {
       store(gap, of: service)
@@ -153,27 +153,27 @@ struct EmptyServiceTracker: Sendable {
   }
 
   /// Marks a service's state as unknown if its nodes restarted and no later naming log was read.
-  mutating func doubtUnwitnessed(_ clusterState: ClusterState) {
+  mutating func doubtUnwitnessed(_ cluster: ClusterState) {
     for (service, gap) in gaps where gap.ended == nil {
       gaps[service]?.isWitnessed = gap.nodes.contains { node in
-        clusterState.state(of: node).processStart < gap.since
+        cluster.nodes[node].processStart < gap.since
           || [.namingServer, .namingEvent].contains {
-            clusterState.coverage.showsLastStart(in: $0, of: node)
+            cluster.coverage.showsLastStart(in: $0, of: node)
           }
       }
     }
   }
 
   /// Marks the empty services of a standalone server that were left, or whose application runs under another name.
-  mutating func markAbandoned(_ clusterState: ClusterState) {
-    guard clusterState.isStandalone else { return }
+  mutating func markAbandoned(_ cluster: ClusterState) {
+    guard cluster.isStandalone else { return }
     for (service, gap) in gaps where gap.ended == nil && gap.variant == .left {
       gaps[service]?.isGivenUp = true
     }
     let open = gaps.filter { $1.ended == nil && $1.hidden == 0 && !$1.address.isNone }
     guard !open.isEmpty else { return }
-    let offered = clusterState.offeredAddresses()
-    for (service, gap) in open where clusterState.twin(of: service) == nil {
+    let offered = cluster.services.offeredAddresses()
+    for (service, gap) in open where cluster.services.twin(of: service) == nil {
       gaps[service]?.isRenamed = offered.contains(gap.address)
     }
   }
@@ -186,7 +186,7 @@ struct EmptyServiceTracker: Sendable {
 
   mutating func forget(_ retention: Retention) {
     func isDropped(_ gap: EmptyPeriod) -> Bool {
-      gap.ended ?? .distantFuture < retention.limit && !retention.cites(gap.opener.ref)
+      gap.ended.happened(before: retention.limit) && !retention.cites(gap.opener.ref)
     }
     earlier.removeAll { isDropped($0.value) }
     gaps.forget(where: isDropped)

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Counts repeated departures of instances to detect flapping.
@@ -56,19 +57,18 @@ struct FlappingTracker: Sendable {
   private static let named = 3
 
   /// Prefetches the entries for the departures after `number`, since the tables are too large for the CPU cache.
-  mutating func prefetch(after number: Int, before end: Int, _ clusterState: ClusterState) {
+  mutating func prefetch(after number: Int, before end: Int, _ cluster: ClusterState) {
     if number + 16 < end {
-      seriesIndices.prefetch(FlappingTracker.key(clusterState.recent.departures[number + 16]))
+      seriesIndices.prefetch(FlappingTracker.key(cluster.recent.departures[number + 16]))
     }
     guard number + 8 < end else { return }
-    let place = Int(
-      seriesIndices.find(FlappingTracker.key(clusterState.recent.departures[number + 8])))
+    let place = Int(seriesIndices.find(FlappingTracker.key(cluster.recent.departures[number + 8])))
     unsafe series.withUnsafeBufferPointer { unsafe Prefetch.read(place - 1, of: $0) }
   }
 
   mutating func record(
     _ leaving: RecentEvents.InstanceDeparture, minCount least: Int64, within apart: Int64,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) {
     let key = FlappingTracker.key(leaving)
     let index = Int(seriesIndices.find(key)) - 1
@@ -85,12 +85,11 @@ struct FlappingTracker: Sendable {
       flappings[place].count += 1
       flappings[place].latest = leaving.citation
     } else if series[index].count >= least {
-      guard !leaving.instance.isNone || !clusterState.mayBeProxy(leaving.host) else {
+      guard !leaving.instance.isNone || !cluster.clients.mayBeProxy(leaving.host) else {
         series[index].count = 0
         return
       }
-      series[index].flappingIndex = Int32(
-        join(leaving, series[index], within: apart, clusterState))
+      series[index].flappingIndex = Int32(join(leaving, series[index], within: apart, cluster))
     }
   }
 
@@ -110,11 +109,11 @@ struct FlappingTracker: Sendable {
   /// Adds a flapping instance to its service's episode and returns the index in `flappings`.
   private mutating func join(
     _ leaving: RecentEvents.InstanceDeparture, _ one: DepartureSeries, within apart: Int64,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) -> Int {
     let citation = leaving.citation
     func name() -> String {
-      let names = clusterState.names
+      let names = cluster.names
       return leaving.instance.isNone
         ? names.text(leaving.host) : names.text(names.address(leaving.instance))
     }
@@ -125,7 +124,7 @@ struct FlappingTracker: Sendable {
         FlappingEpisode(
           service: leaving.service, instance: leaving.instance, opener: one.first,
           began: one.first.at, latest: citation, count: Int64(one.count),
-          names: [name()], wasBeating: Self.wasBeating(leaving, clusterState)))
+          names: [name()], wasBeating: Self.wasBeating(leaving, cluster)))
       return flappings.count - 1
     }
     flappings[place].began = min(flappings[place].began, one.first.at)
@@ -140,13 +139,12 @@ struct FlappingTracker: Sendable {
   }
 
   private static func wasBeating(
-    _ leaving: RecentEvents.InstanceDeparture, _ clusterState: ClusterState
+    _ leaving: RecentEvents.InstanceDeparture, _ cluster: ClusterState
   ) -> Bool {
     // A heartbeat in the second of the removal may have come after it.
     let end = leaving.at - NacosTiming.accessLogResolution
-    guard leaving.isV1, let beat = clusterState.lastBeat(of: leaving.instance, until: end) else {
-      return false
-    }
+    guard leaving.isV1, let beat = cluster.heartbeats.lastBeat(of: leaving.instance, until: end)
+    else { return false }
     return leaving.at - beat < NacosTiming.beatTimeout
   }
 

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects instances of one host that leave within seconds of each other without a logged reason.
@@ -23,18 +24,16 @@ struct HostLossTracker: Sendable {
   }
 
   /// Evaluates the groups that began before `limit`, for which any explanation has been logged by now.
-  mutating func settle(before limit: Instant, _ clusterState: ClusterState) {
+  mutating func settle(before limit: Instant, _ cluster: ClusterState) {
     while let group = groups.first, group[0].at < limit {
-      judge(groups.removeFirst(), clusterState)
+      judge(groups.removeFirst(), cluster)
     }
   }
 
-  private mutating func judge(
-    _ group: [RecentEvents.InstanceDeparture], _ clusterState: ClusterState
-  ) {
+  private mutating func judge(_ group: [RecentEvents.InstanceDeparture], _ cluster: ClusterState) {
     let unexplained = group.filter { leaving in
-      !clusterState.isRequested(leaving)
-        && !clusterState.recent.expiries.contains {
+      !cluster.requests.isRequested(leaving)
+        && !cluster.recent.expiries.contains {
           $0.instance == leaving.instance && abs($0.at - leaving.at) <= Tolerance.oneExpiry
         }
     }
@@ -43,7 +42,7 @@ struct HostLossTracker: Sendable {
       lastReported[first.host].map({ first.at - $0 > HostLossTracker.duplicateWindowMs }) ?? true
     else { return }
     lastReported[first.host] = first.at
-    let host = clusterState.names.text(first.host)
+    let host = cluster.names.text(first.host)
     done.append(
       Finding(
         rule: .hostGone, severity: .notice, verdict: .likely, began: first.at, ended: last.at,

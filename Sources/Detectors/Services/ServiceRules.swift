@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `service-empty`, `service-flapping` and `host-gone` from instances leaving their services.
@@ -26,37 +27,34 @@ struct ServiceRules: Detector {
   private var nextEmptied = 0
 
   /// Does nothing, because all input comes from the cluster state.
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {}
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {}
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    readRecentEvents(clusterState)
-    hosts.settle(before: second - 2 * atOnce, clusterState)
-    gaps.poll(at: second, after: empty, clusterState)
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    readRecentEvents(cluster)
+    hosts.settle(before: second - 2 * atOnce, cluster)
+    gaps.poll(at: second, after: empty, cluster)
   }
 
   /// Processes the departures and empty lists recorded since the last call.
-  private mutating func readRecentEvents(_ clusterState: ClusterState) {
-    let leavings =
-      max(nextLeaving, clusterState.recent.departures.first)..<clusterState.recent.departures.end
+  private mutating func readRecentEvents(_ cluster: ClusterState) {
+    let leavings = max(nextLeaving, cluster.recent.departures.first)..<cluster.recent.departures.end
     for number in leavings {
-      departures.prefetch(after: number, before: leavings.upperBound, clusterState)
-      let leaving = clusterState.recent.departures[number]
+      departures.prefetch(after: number, before: leavings.upperBound, cluster)
+      let leaving = cluster.recent.departures[number]
       // A requested removal is not flapping.
-      guard !leaving.isDeregistration, !clusterState.isRequested(leaving),
-        !Self.wasAskedUnseen(leaving, clusterState)
+      guard !leaving.isDeregistration, !cluster.requests.isRequested(leaving),
+        !Self.wasAskedUnseen(leaving, cluster)
       else { continue }
       // A server that starts, stops or wakes removes whatever it has not heard from.
-      guard clusterState.runsNormally(leaving.node, at: leaving.at) else { continue }
+      guard cluster.runsNormally(leaving.node, at: leaving.at) else { continue }
       // Behind a proxy, nothing shows that two departures were of the same instance.
       guard !leaving.instance.isNone || !leaving.host.isNone else { continue }
-      departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, clusterState)
+      departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, cluster)
       if leaving.isV1 { hosts.record(leaving, atOnce: atOnce) }
     }
-    let emptied =
-      max(nextEmptied, clusterState.recent.emptied.first)..<clusterState.recent.emptied.end
+    let emptied = max(nextEmptied, cluster.recent.emptied.first)..<cluster.recent.emptied.end
     for number in emptied {
-      gaps.suspect(
-        clusterState.recent.emptied[number].service, at: clusterState.recent.emptied[number].at)
+      gaps.suspect(cluster.recent.emptied[number].service, at: cluster.recent.emptied[number].at)
     }
     nextLeaving = leavings.upperBound
     nextEmptied = emptied.upperBound
@@ -66,21 +64,21 @@ struct ServiceRules: Detector {
   ///
   /// Then somebody asked for it, and the access log of that day was not read.
   private static func wasAskedUnseen(
-    _ leaving: RecentEvents.InstanceDeparture, _ clusterState: ClusterState
+    _ leaving: RecentEvents.InstanceDeparture, _ cluster: ClusterState
   ) -> Bool {
-    !leaving.instance.isNone && clusterState.showsExpiries(at: leaving.at)
-      && !clusterState.recent.hasExpired(leaving.service, around: leaving.at)
+    !leaving.instance.isNone && cluster.coverage.showsExpiries(at: leaving.at)
+      && !cluster.recent.hasExpired(leaving.service, around: leaving.at)
   }
 
-  mutating func finish(_ clusterState: ClusterState) {
-    readRecentEvents(clusterState)
-    hosts.settle(before: .distantFuture, clusterState)
-    gaps.poll(at: clusterState.now, after: empty, clusterState)
-    gaps.close(at: clusterState.now, clusterState)
-    gaps.judgeLast(clusterState)
-    gaps.forget(from: clusterState.closing)
-    gaps.doubtUnwitnessed(clusterState)
-    gaps.markAbandoned(clusterState)
+  mutating func finish(_ cluster: ClusterState) {
+    readRecentEvents(cluster)
+    hosts.settle(before: .distantFuture, cluster)
+    gaps.poll(at: cluster.now, after: empty, cluster)
+    gaps.close(at: cluster.now, cluster)
+    gaps.judgeLast(cluster)
+    gaps.forget(from: cluster.closing)
+    gaps.doubtUnwitnessed(cluster)
+    gaps.markAbandoned(cluster)
   }
 
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The lists of one service that running applications hold at one time.
@@ -30,8 +31,7 @@ struct PresentConsumers {
       // A new process has no list until it subscribes again.
       let ends = [lists.stopped(id), lists.restarted(id)].compactMap { $0?.at }
       let closed = (lists.closedClient(of: id)?.at).flatMap { $0 > list.last.at ? $0 : nil }
-      let runsOn =
-        closed.map { cluster.state(of: id).lastSeen ?? $0 > $0 + Self.shutdownMs } ?? false
+      let runsOn = closed.map { cluster.nodes[id].lastSeen ?? $0 > $0 + Self.shutdownMs } ?? false
       if !runsOn, ends.contains(where: { list.last.at < $0 && $0 <= moment }) { continue }
       var consumer = Consumer(id: id, server: lists.node(usedBy: id, at: moment), list: list)
       (consumer.failover, consumer.closedClient) = (lists.failover(of: id)?.at, closed)
@@ -40,7 +40,7 @@ struct PresentConsumers {
       }
       consumer.disconnected =
         lists.disconnections(of: id).last {
-          $0.from.at <= moment && moment < $0.until?.at ?? .distantFuture
+          $0.from.at <= moment && !$0.until.happened(by: moment)
         }?.from.at
       consumers.append(consumer)
     }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 package import Primitives
 
 /// Reads the present state of every instance from the end of its record.
@@ -13,7 +14,7 @@ package struct PresentStates {
   /// The services that a node or a consumer's list names, in no particular order.
   package var services: [ServiceID] {
     Array(
-      Set(cluster.viewsOfService.keys).union(cluster.named.keys)
+      Set(cluster.viewsOfService.keys).union(cluster.named.byService.keys)
         .union(cluster.consumers.allServices).subtracting([.none]))
   }
 
@@ -49,13 +50,13 @@ package struct PresentStates {
     let offline = one.tracks.filter { $0.last.state == .offline }
     let effective = one.writes.filter { id in
       // An offline that timed out may be in force all the same.
-      operations[id].status < 400 && operations[id].miss != .cluster
+      operations[id].wasAccepted && operations[id].miss != .cluster
         || operations[id].kind == .offline
-          && offline.contains { $0.since ?? .distantPast >= operations.start(of: id) }
+          && offline.contains { $0.since.happened(since: operations.start(of: id)) }
     }
     guard let last = effective.last, operations[last].kind == .deregister,
       let left = operations[last].span?.to,
-      one.tracks.allSatisfy({ $0.last.isRegistered && $0.since ?? .distantPast > left })
+      one.tracks.allSatisfy({ $0.last.isRegistered && $0.since.happened(after: left) })
     else { return effective.last }
     return offline.isEmpty ? nil : effective.last { operations[$0].kind == .offline }
   }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `half-open-connection` and `sync-silent`: a node dropped its copies of clients that their owner still holds.
@@ -45,19 +46,19 @@ struct ClientCopyRules: Detector {
   private var held = BoundedTable<ClientID, DroppedClientCopy>("held-clients")
   private var released: [ClientID: Instant] = [:]
   /// The time at which each node last logged a sync attempt, successful or not.
-  private var sent: ContiguousArray<Instant> = []
+  private var sent = NodeTable<Instant>()
 
   mutating func prepare(nodeCount: Int) {
-    sent = ContiguousArray(repeating: .distantPast, count: nodeCount + 1)
+    sent = NodeTable(repeating: .distantPast, nodeCount: nodeCount)
   }
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
     case .distroEnd, .distroSyncCancelled, .distroSyncFailed, .distroVerifyCancelled:
-      sent[Int(event.node.rawValue)] = event.at
-    case .clientDisconnect: dropped(event, clusterState)
+      sent[event.node] = event.at
+    case .clientDisconnect: dropped(event, cluster)
     case .clientConnect:
-      if !waiting.isEmpty { returned(event, clusterState) }
+      if !waiting.isEmpty { returned(event, cluster) }
       for (pair, _, one) in cases.open.values
       where pair.node == event.node && one.clients.contains(event.client) {
         cases.open[pair]?.episode.heal(by: Citation(event))
@@ -66,12 +67,12 @@ struct ClientCopyRules: Detector {
     }
   }
 
-  private mutating func dropped(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.client.isNone, clusterState.names.isConnection(event.client),
-      clusterState.runsNormally(event.node, at: event.at)
+  private mutating func dropped(_ event: Event, _ cluster: ClusterState) {
+    guard !event.client.isNone, cluster.names.isConnection(event.client),
+      cluster.runsNormally(event.node, at: event.at)
     else { return }
-    for node in clusterState.servers where node != event.node {
-      guard clusterState.isNative(event.client, on: node) else { continue }
+    for node in cluster.servers where node != event.node {
+      guard cluster.clients.isNative(event.client, on: node) else { continue }
       guard waitingCapacity.admits(count: waiting.count) else { return }
       waiting.append(
         DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))
@@ -80,14 +81,13 @@ struct ClientCopyRules: Detector {
   }
 
   /// Settles a dropped copy that its node got back, which proves that the owner still held the client.
-  private mutating func returned(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func returned(_ event: Event, _ cluster: ClusterState) {
     let place = waiting.firstIndex { $0.client == event.client && $0.citation.node == event.node }
     guard let place else { return }
     let one = waiting.remove(at: place)
-    guard event.at - one.citation.at < settled else { return record(one, clusterState) }
+    guard event.at - one.citation.at < settled else { return record(one, cluster) }
     let pair = OwnerAndPeer(holder: one.holder, node: event.node)
-    let first = DroppedClients(
-      clients: [], text: clusterState.names.text(one.client), isSilent: false)
+    let first = DroppedClients(clients: [], text: cluster.names.text(one.client), isSilent: false)
     blips.extend(pair, one.citation, maxGapMs: patience, or: first)
     blips.open[pair]?.note.clients.insert(one.client)
     blips.open[pair]?.episode.heal(by: Citation(event))
@@ -95,8 +95,8 @@ struct ClientCopyRules: Detector {
 
   var isIdle: Bool { held.isEmpty && waiting.isEmpty }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    for one in held.values where isReleased(one, clusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
+    for one in held.values where isReleased(one, cluster) {
       (held[one.client], released[one.client]) = (nil, second)
     }
     guard let first = waiting.first, second - first.citation.at >= settled else { return }
@@ -108,12 +108,12 @@ struct ClientCopyRules: Detector {
       }
       // The owner's log must continue past the drop; otherwise it may just be truncated.
       let (from, to) = (one.citation.at - settled, one.citation.at + settled + 1)
-      if !clusterState.coverage.shows(
+      if !cluster.coverage.shows(
         .namingServer, on: one.holder, from: from, to: to, proof: .end
       ).isComplete {
         if second - one.citation.at < patience { left.append(one) }
-      } else if isHeld(one, clusterState) {
-        record(one, clusterState)
+      } else if isHeld(one, cluster) {
+        record(one, cluster)
       }
     }
     waiting = left
@@ -122,46 +122,46 @@ struct ClientCopyRules: Detector {
   /// True if the owner has dropped the client too or has restarted.
   ///
   /// A shutdown does not count.
-  private func isReleased(_ one: DroppedClientCopy, _ clusterState: ClusterState) -> Bool {
-    clusterState.restarts(of: one.holder).last?.at ?? .distantPast > one.citation.at
-      || !clusterState.isNative(one.client, on: one.holder)
-        && clusterState.lastStop(of: one.holder) == nil
+  private func isReleased(_ one: DroppedClientCopy, _ cluster: ClusterState) -> Bool {
+    cluster.nodes[one.holder].restarts.last.happened(after: one.citation.at)
+      || !cluster.clients.isNative(one.client, on: one.holder)
+        && cluster.nodes[one.holder].lastStop == nil
   }
 
   /// True if the owner is still running and has not logged the client's disconnect.
-  private func isHeld(_ one: DroppedClientCopy, _ clusterState: ClusterState) -> Bool {
-    let state = clusterState.state(of: one.holder)
+  private func isHeld(_ one: DroppedClientCopy, _ cluster: ClusterState) -> Bool {
+    let state = cluster.nodes[one.holder]
     // With unknown clock skew, the disconnects cannot be ordered.
-    guard clusterState.clock(one.holder) != nil, clusterState.clock(one.citation.node) != nil else {
+    guard cluster.clocks.bounds(of: one.holder) != nil,
+      cluster.clocks.bounds(of: one.citation.node) != nil
+    else {
       return false
     }
-    guard clusterState.isNative(one.client, on: one.holder),
-      (state.lastSeen ?? .distantPast) >= one.citation.at + NacosTiming.distroVerify,
-      clusterState.runsNormally(one.holder, at: one.citation.at),
-      state.processStart < one.citation.at
+    guard cluster.clients.isNative(one.client, on: one.holder),
+      state.lastSeen.happened(since: one.citation.at + NacosTiming.distroVerify),
+      cluster.runsNormally(one.holder, at: one.citation.at), state.processStart < one.citation.at
     else { return false }
     // Connections from before the owner's last start are gone, even without a line.
-    let made = Instant(clusterState.names.epochMilliseconds(one.client))
+    let made = Instant(cluster.names.epochMilliseconds(one.client))
     return state.started.allSatisfy {
       $0.at + Tolerance.connectionClock < made || $0.at > one.citation.at + settled
     }
   }
 
-  private mutating func record(_ one: DroppedClientCopy, _ clusterState: ClusterState) {
+  private mutating func record(_ one: DroppedClientCopy, _ cluster: ClusterState) {
     let pair = OwnerAndPeer(holder: one.holder, node: one.citation.node)
     let since =
-      one.citation.at - silent * clusterState.clientExpiry(on: one.citation.node)
+      one.citation.at - silent * cluster.clients.clientExpiry(on: one.citation.node)
       / NacosTiming.clientExpiry
     let isSilent =
-      sent[Int(one.holder.rawValue)] < since
-      && !clusterState.failingDirections(in: since...one.citation.at).contains {
+      sent[one.holder] < since
+      && !cluster.links.failingDirections(in: since...one.citation.at).contains {
         $0.to == one.holder
       }
-      && clusterState.coverage.shows(
+      && cluster.coverage.shows(
         .protocolDistro, on: one.holder, from: since, to: one.citation.at, proof: .start
       ).isComplete
-    let first = DroppedClients(
-      clients: [], text: clusterState.names.text(one.client), isSilent: true)
+    let first = DroppedClients(clients: [], text: cluster.names.text(one.client), isSilent: true)
     cases.extend(pair, one.citation, maxGapMs: maxGapMs, or: first)
     cases.open[pair]?.note.clients.insert(one.client)
     held[one.client] = one

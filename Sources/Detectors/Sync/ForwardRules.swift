@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `owner-unreachable`: the nodes keep forwarding requests to a member that answers none of them, or
@@ -23,11 +24,11 @@ struct ForwardRules: EpisodeDetector {
 
   var episodes = EpisodeTracker<NameID, Outage>("failed-forwards")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     switch event.kind {
-    case .forwardFailed where !event.peer.isNone: recordFailure(event, clusterState)
+    case .forwardFailed where !event.peer.isNone: recordFailure(event, cluster)
     case .healthyListChanged:
-      let healthy = clusterState.membership.list(of: event.node)
+      let healthy = cluster.membership.list(of: event.node)
       for (peer, _, outage) in episodes.open.values
       where outage.senders.contains(event.node) && !healthy.contains(outage.address) {
         episodes.heal(peer, by: Citation(event))
@@ -36,42 +37,40 @@ struct ForwardRules: EpisodeDetector {
     }
   }
 
-  private mutating func recordFailure(_ event: Event, _ clusterState: ClusterState) {
-    guard clusterState.names.text(event.name).contains("/ns/instance") else { return }
+  private mutating func recordFailure(_ event: Event, _ cluster: ClusterState) {
+    guard cluster.names.text(event.name).contains("/ns/instance") else { return }
     episodes.extend(
-      event.peer, Citation(event), or: Outage(address: clusterState.names.text(event.peer)))
+      event.peer, Citation(event), or: Outage(address: cluster.names.text(event.peer)))
     episodes.open[event.peer]?.note.senders.insert(event.node)
     // Each of the reports after which Nacos drops a member may have waited for a timeout.
     guard let (_, episode, outage) = episodes.open[event.peer],
-      event.at - episode.began > clusterState.tolerance(at: event.at).detection
+      event.at - episode.began > cluster.membership.tolerance(at: event.at).detection
         + Tolerance.recovery,
       event.at - Tolerance.retryGap > outage.countedAt
     else { return }
     var counted = outage
-    let owned = Self.instances(of: outage.address, seenBy: event.node, clusterState)
-    let names = clusterState.names
-    (counted.member, counted.countedAt) = (clusterState.node(of: event.peer) ?? .none, event.at)
+    let owned = Self.instances(of: outage.address, seenBy: event.node, cluster)
+    let names = cluster.names
+    (counted.member, counted.countedAt) = (cluster.node(of: event.peer) ?? .none, event.at)
     counted.services = Set(owned.map { names.service($0) }).map { names.serviceName($0) }.sorted()
-    if !Self.hasAnswered(counted, about: owned, before: event.at, clusterState) {
+    if !Self.hasAnswered(counted, about: owned, before: event.at, cluster) {
       counted.wasUnanswered = true
     }
     counted.isWitnessed = (Array(outage.senders) + [counted.member]).contains {
-      !$0.isNone && clusterState.coverage.has(.access, on: $0)
+      !$0.isNone && cluster.coverage.has(.access, on: $0)
     }
     episodes.open[event.peer]?.note = counted
   }
 
   /// The instances for which a node holds a member responsible.
-  private static func instances(
-    of member: String, seenBy node: NodeID, _ clusterState: ClusterState
-  )
+  private static func instances(of member: String, seenBy node: NodeID, _ cluster: ClusterState)
     -> [InstanceID]
   {
-    let names = clusterState.names
-    let isV1 = clusterState.state(of: node).isV1(at: clusterState.now)
+    let names = cluster.names
+    let isV1 = cluster.nodes[node].isV1(at: cluster.now)
     return names.allInstances.filter {
-      clusterState.membership.owner(
-        of: clusterState.ownerTag(names.service($0), $0, isV1: isV1), seenBy: node) == member
+      cluster.membership.owner(
+        of: cluster.requests.ownerTag(names.service($0), $0, isV1: isV1), seenBy: node) == member
     }
   }
 
@@ -80,11 +79,11 @@ struct ForwardRules: EpisodeDetector {
   /// Every failed forward is logged, also a read that only took too long (`HttpClient.request`), but no successful one.
   private static func hasAnswered(
     _ outage: Outage, about instances: [InstanceID], before moment: Instant,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) -> Bool {
     instances.contains { instance in
       var isAnswered = false
-      clusterState.eachBeat(of: instance, from: moment - NacosTiming.beatExpiry, to: moment) {
+      cluster.heartbeats.eachBeat(of: instance, from: moment - NacosTiming.beatExpiry, to: moment) {
         node, beat, _ in
         let isCopy = beat.flags.contains(.forwarded)
         let isOfForward = node == outage.member ? isCopy : !isCopy && outage.senders.contains(node)
@@ -96,7 +95,7 @@ struct ForwardRules: EpisodeDetector {
     }
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     episodes.closeSilent(at: second, maxGapMs: Self.maxGapMs, isHealthy: true)
   }
 

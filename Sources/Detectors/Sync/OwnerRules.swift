@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `redirect-refused` and `owner-conflict`: two nodes disagree about which of them owns an instance or service.
@@ -28,7 +29,7 @@ struct OwnerRules: EpisodeDetector {
   }
   var episodes = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>("owner-disputes")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     let rule: Rule
     switch event.kind {
     case .redirectRefused: rule = .redirectRefused
@@ -36,15 +37,15 @@ struct OwnerRules: EpisodeDetector {
     default: return
     }
     // A standalone node has no peer; these errors mean that its address changed.
-    guard !event.peer.isNone, clusterState.standalone(event.node) == nil else { return }
-    let text = clusterState.names.text(event.peer)
-    let peer = clusterState.node(of: text) ?? .none
+    guard !event.peer.isNone, cluster.nodes[event.node].standalone == nil else { return }
+    let text = cluster.names.text(event.peer)
+    let peer = cluster.node(of: text) ?? .none
     // A node that starts or stops is not in every list yet, or still in some (docs/contributing/nacos.md, Logs).
-    if !clusterState.runsNormally(event.node, at: event.at) { return }
-    if !peer.isNone, !clusterState.runsNormally(peer, at: event.at) { return }
+    if !cluster.runsNormally(event.node, at: event.at) { return }
+    if !peer.isNone, !cluster.runsNormally(peer, at: event.at) { return }
     // So may be a member whose logs are missing. That the node has lost it is reported anyway.
     func has(_ list: [String]) -> Bool { list.contains { $0.hasPrefix(text + ":") } }
-    let (membership, node) = (clusterState.membership, event.node)
+    let (membership, node) = (cluster.membership, event.node)
     if peer.isNone, has(membership.configuredList(of: node)), !membership.list(of: node).isEmpty,
       !has(membership.list(of: node))
     {
@@ -59,13 +60,13 @@ struct OwnerRules: EpisodeDetector {
     }
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     for (key, episode, claim) in episodes.open.values
     where episode.healedAt == nil && !claim.peer.isNone && second - episode.last >= agreed {
-      let mine = clusterState.membership.list(of: key.node)
-      guard !mine.isEmpty, mine == clusterState.membership.list(of: claim.peer) else { continue }
+      let mine = cluster.membership.list(of: key.node)
+      guard !mine.isEmpty, mine == cluster.membership.list(of: claim.peer) else { continue }
       // The change that made the lists equal, if it came after the first refusal.
-      let change = clusterState.membership.changed(from: episode.began, to: second).last {
+      let change = cluster.membership.changed(from: episode.began, to: second).last {
         $0.node == key.node || $0.node == claim.peer
       }
       episodes.open[key]?.episode.healedAt = max(change?.at ?? episode.last, episode.last)

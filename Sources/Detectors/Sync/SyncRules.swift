@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `sync-failed`: a node fails to send data to a peer, or to load a peer's snapshot at startup.
@@ -24,7 +25,7 @@ struct SyncRules: UntimedDetector {
   private var nodeOf = IDMap<NameID, NodeID>()
   private var textOf: [NameID: String] = [:]
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     let failed: Bool
     switch event.kind {
     case .distroEnd: failed = !event.flags.contains(.ok)
@@ -32,7 +33,7 @@ struct SyncRules: UntimedDetector {
     case .snapshotLoaded:
       failed = !event.flags.contains(.ok)
       // One peer's data are enough.
-      if !failed { copied(event, clusterState) }
+      if !failed { copied(event, cluster) }
     default: return
     }
     guard !event.peer.isNone else { return }
@@ -40,52 +41,51 @@ struct SyncRules: UntimedDetector {
     guard failed else {
       guard var episode = open[pair], event.at > episode.last else { return }
       episode.heal(by: Citation(event))
-      close(pair, episode, clusterState)
+      close(pair, episode, cluster)
       return
     }
     // Failures during a start or shutdown are transient (docs/contributing/nacos.md, Logs).
-    guard clusterState.runsNormally(event.node, at: event.at) else { return }
-    let peer = peerNode(event.peer, clusterState)
-    if let peer, !clusterState.runsNormally(peer, at: event.at) { return }
-    let hang = event.kind == .distroEnd ? clusterState.observations.hang(endingWith: event) : nil
+    guard cluster.runsNormally(event.node, at: event.at) else { return }
+    let peer = peerNode(event.peer, cluster)
+    if let peer, !cluster.runsNormally(peer, at: event.at) { return }
+    let hang = event.kind == .distroEnd ? cluster.observations.hang(endingWith: event) : nil
     // A connection attempt times out minutes after it began, when other sends may long have got through.
     if let hang, let recovery = hang.overtaken {
       var episode = LogEpisode(Citation(event))
       (episode.last, episode.healedAt) = (recovery, recovery)
       sentAt[episode.opener] = hang.began
-      textOf[event.peer] = clusterState.names.text(event.peer)
+      textOf[event.peer] = cluster.names.text(event.peer)
       return closed.append((pair, episode, peer ?? .none))
     }
     if let index = open.index(forKey: pair) {
       if event.at - open.values[index].last <= maxGapMs {
         return open.values[index].append(Citation(event))
       }
-      close(pair, open.values[index], clusterState)
+      close(pair, open.values[index], cluster)
     }
     open[pair] = LogEpisode(Citation(event))
     sentAt[Citation(event)] = hang?.began
-    textOf[event.peer] = clusterState.names.text(event.peer)
+    textOf[event.peer] = cluster.names.text(event.peer)
   }
 
-  private mutating func copied(_ event: Event, _ clusterState: ClusterState) {
+  private mutating func copied(_ event: Event, _ cluster: ClusterState) {
     let waiting = open.filter { $0.key.isCopy && $0.key.from == event.node }
     for (pair, var episode) in waiting.sorted(by: { $0.key.to.rawValue < $1.key.to.rawValue }) {
       episode.heal(by: Citation(event))
-      close(pair, episode, clusterState)
+      close(pair, episode, cluster)
     }
   }
 
-  private mutating func peerNode(_ name: NameID, _ clusterState: ClusterState) -> NodeID? {
+  private mutating func peerNode(_ name: NameID, _ cluster: ClusterState) -> NodeID? {
     if let known = nodeOf[name] { return known }
-    guard let node = clusterState.node(of: name) else { return nil }
+    guard let node = cluster.node(of: name) else { return nil }
     nodeOf[name] = node
     return node
   }
 
-  private mutating func close(_ pair: SyncLink, _ episode: LogEpisode, _ clusterState: ClusterState)
-  {
+  private mutating func close(_ pair: SyncLink, _ episode: LogEpisode, _ cluster: ClusterState) {
     open[pair] = nil
-    closed.append((pair, episode, peerNode(pair.to, clusterState) ?? .none))
+    closed.append((pair, episode, peerNode(pair.to, cluster) ?? .none))
   }
 
   mutating func forget(_ retention: Retention) {

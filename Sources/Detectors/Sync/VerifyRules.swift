@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Detects `verify-loop`: the verification of one client fails repeatedly on one node.
@@ -19,10 +20,10 @@ struct VerifyRules: EpisodeDetector {
   /// Episodes of failed verifications, each with the logged client id.
   var episodes = EpisodeTracker<ClientOnNode, String>("failed-verifications")
 
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+  mutating func observe(_ event: Event, _ cluster: ClusterState) {
     // `[DISTRO-VERIFY-FAILED]` is the first line of every failure; the next one names the peer.
     guard event.kind == .verifyDiffers, !event.client.isNone,
-      clusterState.runsNormally(event.node, at: event.at)
+      cluster.runsNormally(event.node, at: event.at)
     else { return }
     let key = ClientOnNode(node: event.node, client: event.client)
     if let last = episodes.open[key]?.episode.last, event.at - last <= maxGapMs {
@@ -31,11 +32,11 @@ struct VerifyRules: EpisodeDetector {
         episodes.open[key]?.episode.append(Citation(event))
       }
     } else {
-      episodes.begin(key, Citation(event), clusterState.names.text(event.client))
+      episodes.begin(key, Citation(event), cluster.names.text(event.client))
     }
   }
 
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+  mutating func advance(to second: Instant, _ cluster: ClusterState) {
     episodes.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
   }
 

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 package import Detectors
 import Primitives
 

@@ -1,5 +1,6 @@
-package import Analysis
+package import Cluster
 package import Detectors
+import Events
 import Primitives
 
 /// A part of Nacos that the answers of the members show not to work.

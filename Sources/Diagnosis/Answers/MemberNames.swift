@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Decides which logs belong to which member of a `Registry`.

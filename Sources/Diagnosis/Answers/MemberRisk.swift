@@ -1,5 +1,6 @@
-package import Analysis
+package import Cluster
 package import Detectors
+package import Events
 import Primitives
 
 /// Something in the answers of the members that has broken nothing yet.

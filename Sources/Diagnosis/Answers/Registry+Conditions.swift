@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 package import Detectors
 
 // What the answers show about the members themselves.

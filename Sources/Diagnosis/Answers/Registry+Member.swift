@@ -1,5 +1,5 @@
-import Analysis
 package import Detectors
+import Events
 
 extension Registry {
   package struct Member: Sendable {

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 
 // When an answer that looks safe is not: a member with incomplete lists, and an instance that is held twice.
 extension Registry {

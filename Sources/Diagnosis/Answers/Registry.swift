@@ -1,5 +1,6 @@
-package import Analysis
+package import Cluster
 import Detectors
+import Events
 package import Primitives
 
 /// The instance lists that the members of a cluster have returned during a run.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Notices when a large part of the registry vanishes.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 package import Primitives
 
 // `status` is the same run with a `StatusQuery`, which adds a `ClusterStatus` to the facts. `StatusVerdict` words

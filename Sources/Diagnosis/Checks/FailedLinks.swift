@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 import Primitives
 
 extension Incident {

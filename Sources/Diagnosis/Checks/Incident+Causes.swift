@@ -1,5 +1,6 @@
-package import Analysis
+package import Cluster
 import Detectors
+import Events
 package import Primitives
 
 extension Incident {

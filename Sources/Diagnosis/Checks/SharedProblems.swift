@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 package import Primitives
 
 /// Detects problems that hit many clusters at once, which points to a common external cause.

@@ -1,5 +1,6 @@
-package import Analysis
+import Cluster
 import Detectors
+package import Events
 import Primitives
 
 /// A link between two nodes that became slow during a fault, with its slowest period.

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 package import Primitives
 
 // Narrows the facts to one instance, service, client, node or application.

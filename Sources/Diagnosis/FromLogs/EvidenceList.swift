@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Collects the records that a report cites, then numbers them by corrected time, node, log and hash.
@@ -32,7 +33,7 @@ final class EvidenceList {
   /// The `examples` come last, since they matched no pattern and so have no time in the merged timeline.
   func assignNumbers(
     after earlierCount: Int, examples: [(ref: RecordRef, node: NodeID)],
-    _ texts: some EvidenceLoader, nodeNames: [InputText]
+    _ texts: some EvidenceLoader, nodeNames: NodeTable<InputText>
   ) -> Facts.Citations {
     self.earlierCount = earlierCount
     citations.sort { (a: Citation, b: Citation) in

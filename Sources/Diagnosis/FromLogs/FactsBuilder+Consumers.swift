@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // The consumers' lists and failed calls, as part of the instances' timelines.
@@ -28,7 +29,7 @@ extension FactsBuilder {
     for group in instances.grouped(by: \.service) {
       let service = group[0].service
       let byAddress = consumerRecords(of: service, callsByService[service, default: []])
-      let byHost = Dictionary(grouping: byAddress.keys) { clusterState.names.ip($0) }
+      let byHost = Dictionary(grouping: byAddress.keys) { cluster.names.ip($0) }
       for instance in group {
         let addresses = instance.address.isNone ? byHost[instance.host] ?? [] : [instance.address]
         guard addresses.count == 1, let found = byAddress[addresses[0]] else { continue }
@@ -47,15 +48,15 @@ extension FactsBuilder {
     -> [AddressID: [NodeID: ConsumerRecord]]
   {
     var records: [AddressID: [NodeID: ConsumerRecord]] = [:]
-    for consumer in clusterState.consumers.consumers(of: service) {
+    for consumer in cluster.consumers.consumers(of: service) {
       let empty = ConsumerRecord(consumer: consumer)
-      for period in clusterState.consumers.periods(of: consumer, service) {
-        let address = clusterState.names.address(period.instance)
+      for period in cluster.consumers.periods(of: consumer, service) {
+        let address = cluster.names.address(period.instance)
         records[address, default: [:]][consumer, default: empty].held.append(period)
       }
     }
     for outage in calls {
-      let address = clusterState.names.address(outage.instance)
+      let address = cluster.names.address(outage.instance)
       let empty = ConsumerRecord(consumer: outage.consumer)
       records[address, default: [:]][outage.consumer, default: empty].failedCalls += outage.times
     }
@@ -66,12 +67,12 @@ extension FactsBuilder {
     var history = Facts.Timeline.ConsumerHistory(
       name: nodeName(record.consumer), periods: periods(record, of: service),
       failedCalls: Set(record.failedCalls).sorted())
-    let delays = clusterState.servers.map { Tolerance(isV1: isV1($0)).lag }
+    let delays = cluster.servers.map { Tolerance(isV1: isV1($0)).lag }
     if let longest = delays.max() { history.usualDelayMs = longest }
     for period in history.periods where period.state == .shown {
       // A consumer often drops an instance because it has just moved to another node.
       let end = period.to.map { Instant($0 - Facts.Timeline.usualDelayMs) } ?? consumersEnd
-      let used = clusterState.consumers.node(usedBy: record.consumer, at: end)
+      let used = cluster.consumers.node(usedBy: record.consumer, at: end)
       history.nodeByPeriodStart[period.from] = used.flatMap(node)
     }
     return history
@@ -81,7 +82,7 @@ extension FactsBuilder {
     // Counting handles periods that overlap, as when an address is in two clusters.
     var count = 0
     var changes: [(line: Citation, step: Int, isStop: Bool)] = []
-    if let first = clusterState.consumers.firstList(of: record.consumer, service) {
+    if let first = cluster.consumers.firstList(of: record.consumer, service) {
       changes.append((first, 0, false))
     }
     for period in record.held where period.isHealthy {
@@ -107,9 +108,9 @@ extension FactsBuilder {
 
   /// The applications that hold lists or made failed calls, sorted by name.
   func consumers(_ calls: [FailedCalls]) -> [Facts.Consumer] {
-    let lists = clusterState.consumers
+    let lists = cluster.consumers
     let callsByConsumer = Dictionary(grouping: calls, by: \.consumer)
-    return clusterState.applications.compactMap { id -> Facts.Consumer? in
+    return cluster.applications.compactMap { id -> Facts.Consumer? in
       let services = lists.services(of: id)
       let calls = callsByConsumer[id, default: []]
       guard let name = node(id), !services.isEmpty || !calls.isEmpty else { return nil }
@@ -120,7 +121,7 @@ extension FactsBuilder {
         Facts.Interval(from: $0.from.at.milliseconds, to: $0.until?.at.milliseconds)
       }
       for outage in calls where outage.instance.isNone && !outage.service.isNone {
-        let service = InputText(clusterState.names.serviceName(outage.service))
+        let service = InputText(cluster.names.serviceName(outage.service))
         consumer.callsWithoutInstance[service, default: []] += outage.times
       }
       return consumer
@@ -129,7 +130,7 @@ extension FactsBuilder {
 
   /// The end of the logs, or the time after which lists change only because the whole cluster shuts down.
   private var consumersEnd: Instant {
-    hasServers && clusterState.shutdown != nil ? clusterState.closing : clusterState.latest
+    hasServers && cluster.shutdown != nil ? cluster.closing : cluster.latest
   }
 }
 

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// Finds the node problem that explains a late delivery, and the wrong listing that it caused.
@@ -19,7 +20,7 @@ final class DelayExplanations {
     rowsByHost[InstanceKey(place: change.key)]?.first { index in
       table.rows.borrowed.withElement(at: index) { row in
         row.node == delivery.node && (row.kind == .stale) == change.kind.hides
-          && row.from < delivery.from ?? .distantPast && row.end > change.made.upperBound
+          && delivery.from.happened(after: row.from) && row.end > change.made.upperBound
       }
     }
   }
@@ -39,12 +40,11 @@ extension FactsBuilder {
   {
     var all = result.deliveries.borrowed.map(delivery)
     guard all.contains(where: { $0.milliseconds > Tolerance.usualSync }),
-      result.operation.wasAccepted,
-      let change = Change(result.operation, clusterState)
+      result.operation.wasAccepted, let change = Change(result.operation, cluster)
     else { return all }
     for (index, own) in result.deliveries.enumerated() where own.lackedMs > Tolerance.usualSync {
       _ = explain(&all[index], own, of: change, explanations)
-      let isV1 = clusterState.state(of: own.node).isV1(at: change.made.lowerBound)
+      let isV1 = cluster.nodes[own.node].isV1(at: change.made.lowerBound)
       let allowedMs = max(Tolerance(isV1: isV1).lag, own.isOngoing ? 0 : facts.lateLimitMs ?? 0)
       all[index].isOverdue = change.kind.hides && own.lackedMs > allowedMs
     }

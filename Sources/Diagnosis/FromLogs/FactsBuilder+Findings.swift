@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 package import Detectors
 package import Primitives
 
@@ -35,7 +35,7 @@ extension FactsBuilder {
     let scope = adviceScope(of: finding.mainNode)
     let error = finding.logged
     var logged = error
-    logged?.isInCluster = clusterState.showsCluster
+    logged?.isInCluster = cluster.showsCluster
     logged?.scope = scope
     let releases = finding.releases.map { release in
       Facts.Finding.Release(

@@ -1,7 +1,8 @@
 package import Primitives
 
-import Analysis
+import Cluster
 import Detectors
+import Events
 
 // Records the members, logs and periods that were not read.
 extension FactsBuilder {
@@ -19,7 +20,7 @@ extension FactsBuilder {
     guard search?.hasRoutineLines != false else { return }
     facts.gaps += unreadMembers
 
-    let periods = clusterState.servers.flatMap { gaps(on: $0, besides: problems) }
+    let periods = cluster.servers.flatMap { gaps(on: $0, besides: problems) }
     for index in facts.nodes.indices {
       let own = periods.filter { $0.nodes == [facts.nodes[index].id] }
       for (place, log) in facts.nodes[index].logs.enumerated() {
@@ -36,7 +37,7 @@ extension FactsBuilder {
 
   /// The present members according to the member lists or, without those, the targets of syncs.
   var listedMembers: [String] {
-    let listed = clusterState.membership.largestList
+    let listed = cluster.membership.largestList
     guard listed.isEmpty else { return listed }
     let peers = facts.sync.grouped(by: \.from).map { [$0[0].from] + $0.map(\.to) }
     return peers.max { $0.count < $1.count }?.map(\.unredacted) ?? []
@@ -48,18 +49,19 @@ extension FactsBuilder {
     guard !isStandalone, members.count > readCount else { return [] }
     return members.filter { member in
       guard !nodeNames.contains(InputText(member)) else { return false }
-      guard let node = clusterState.node(of: member) else { return true }
+      guard let node = cluster.node(of: member) else { return true }
       // A directory that is named after a host does not stand for all members on that host.
       return members.count { MemberNames.host($0) == MemberNames.host(member) } > 1
-        && !clusterState.nodeNames.addresses(of: node).contains(member)
+        && !cluster.nodeNames.addresses(of: node).contains(member)
     }.sorted().map { InputText($0) }
   }
 
   /// The present members without logs or, if there is none, those that have left.
   private var unreadMembers: [Facts.Gap] {
     let present = (members: listedMembers, until: Instant.distantFuture)
-    return ([present] + clusterState.formerMembers.reversed()).lazy.compactMap { members, until in
-      let readCount = self.clusterState.readMemberCount(at: until - 1)
+    return ([present] + cluster.membership.formerMembers.reversed()).lazy.compactMap {
+      members, until in
+      let readCount = self.cluster.membership.readMemberCount(at: until - 1)
       let names = self.withoutLogs(members, readCount: readCount)
       guard !names.isEmpty else { return nil }
       let count = min(names.count, members.count - readCount)
@@ -73,7 +75,7 @@ extension FactsBuilder {
   /// The logs without which a change or a request can leave no line; 1.x has its lists in naming-server.log.
   private var missingLogs: [Facts.Gap] {
     [LogKind.namingServer, .namingPush, .access].compactMap { log in
-      let lacking = zip(facts.nodes, clusterState.servers).filter { node, id in
+      let lacking = zip(facts.nodes, cluster.servers).filter { node, id in
         guard !node.logs.isEmpty, log != .namingPush || !isV1(id) else { return false }
         if log != .access, ageLimit?.appliesTo(node.id, log) == true { return false }
         // A node without subscribers has an empty push log, but an empty access log may be one that is switched off.
@@ -89,7 +91,7 @@ extension FactsBuilder {
     else { return [] }
     let own = problems.filter { $0.nodes.contains(node) }
     let horizon = ageLimit?.ms.map { Instant(to - $0) } ?? .distantPast
-    return clusterState.coverage.gaps(on: node, in: Instant(from)..<Instant(to))
+    return cluster.coverage.gaps(on: node, in: Instant(from)..<Instant(to))
       .filter { gap in gap.period.upperBound > horizon && !own.contains { $0.explains(gap) } }
       .map { gap in
         let period = Facts.Interval(gap.period.lowerBound, gap.period.upperBound)

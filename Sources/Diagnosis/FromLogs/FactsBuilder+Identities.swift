@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // The subjects and the stable ids of results.
@@ -18,7 +19,7 @@ extension FactsBuilder {
     isPersistent: Bool? = nil
   ) -> Facts.Subject {
     var subject = Facts.Subject()
-    let names = clusterState.names
+    let names = cluster.names
     let service = service.isNone && !instance.isNone ? names.service(instance) : service
     if !service.isNone {
       subject.namespace = InputText(names.namespace(service))

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // Problems of nodes and network links, and the outages that the statuses of pods show.
@@ -9,7 +10,7 @@ extension FactsBuilder {
     let consequences = problem.findings.map { facts.findings[$0] }
     var details = details(of: problem)
     details.malfunctions = consequences.filter { $0.isMalfunction && $0.isOngoing }
-    let deciding = clusterState.decidingLines(of: problem)
+    let deciding = cluster.links.decidingLines(of: problem)
     details.probe = deciding.failing.flatMap { probe(of: $0, for: problem) }
     var made = Facts.NodeProblem(details)
     made.id = id(of: problem)
@@ -59,15 +60,15 @@ extension FactsBuilder {
       ?? problem.peers.first.map { InputText(String($0.prefix { $0 != ":" })) }
     // Lines without a date may follow the last one that has one.
     let end = min((problem.repairedAt ?? problem.ended).milliseconds, facts.span.upperBound)
-    let address = problem.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
-    let members = clusterState.servers.filter { clusterState.wasMember($0, at: problem.began) }
+    let address = problem.nodes.first.flatMap { cluster.nodeNames.addresses(of: $0).first }
+    let members = cluster.servers.filter { cluster.membership.wasMember($0, at: problem.began) }
     var details = Facts.NodeProblem.Details(
       problem: problem, nodes: nodes(problem.nodes) + silent.map { InputText($0) },
       others: nodes(members.filter { !problem.nodes.contains($0) }),
       raftPort: MemberPort.raft.number(of: address),
-      isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
+      isSingleServer: cluster.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
       isStandalone: isStandalone, isInPod: isInPod,
-      hasUnreadMembers: clusterState.unreadMemberCount(at: problem.began) > 0,
+      hasUnreadMembers: cluster.coverage.unreadMemberCount(at: problem.began) > 0,
       durationMs: max(0, end - problem.began.milliseconds),
       reporter: node(problem.reporter), peer: peer, resetPeers: resetPeers(for: problem))
     if let outage = problem.pod {
@@ -82,9 +83,9 @@ extension FactsBuilder {
     .Probe?
   {
     guard problem.definition.place == .network, let from = node(direction.from),
-      let member = clusterState.nodeNames.addresses(of: direction.to).first
+      let member = cluster.nodeNames.addresses(of: direction.to).first
     else { return nil }
-    let hasSyncPort = clusterState.version(of: direction.to)?.has(.instancesApart) ?? true
+    let hasSyncPort = cluster.version(of: direction.to)?.has(.instancesApart) ?? true
     let port: MemberPort = problem.cause == .raftPort ? .raft : hasSyncPort ? .sync : .main
     let host = MemberPort.split(member).host.filter { !"[]".contains($0) }
     // The address comes from a log, and the command will be pasted into a shell.
@@ -126,9 +127,9 @@ extension FactsBuilder {
     let from = selection.since?.milliseconds ?? start ?? now - Self.podLookbackMs
     let outages = pods.outages.map { $0.shifted(byMs: shift) }
       .filter { $0.ended ?? .max >= from && selection.includes(beginning: Instant($0.began)) }
-      .map { outage in (outage, clusterState.servers.first { node($0) == InputText(outage.node) }) }
+      .map { outage in (outage, cluster.servers.first { node($0) == InputText(outage.node) }) }
     let end = Instant(max(now, facts.span.to ?? now))
-    return assessment.conclusions(with: outages, at: end, clusterState)
+    return assessment.conclusions(with: outages, at: end, cluster)
   }
 
   /// How far the times of logs in an unknown zone are ahead of UTC, if they were being written at `readAt`.

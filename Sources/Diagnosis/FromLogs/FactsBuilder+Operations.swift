@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // The operations, and their deliveries.
@@ -48,7 +49,7 @@ extension FactsBuilder {
       let subject = subject(
         service: candidate.service, instance: candidate.instance,
         client: candidate.instance.isNone ? candidate.client : .none,
-        isPersistent: clusterState.isPersistent(candidate.instance))
+        isPersistent: cluster.storage.isPersistent(candidate.instance))
       return Facts.OperationCandidate(
         kind: candidate.kind, subject: subject, verdict: candidate.certainty,
         evidence: evidence.ids(candidate.evidence), signsOfLife: signsOfLife(of: candidate, result))
@@ -59,11 +60,9 @@ extension FactsBuilder {
   private func moment(_ span: Operation.ProcessingPeriod) -> Facts.NodeInterval {
     Facts.NodeInterval(node: nodeName(span.node), interval: Facts.Interval(span.from, span.to))
   }
-
 }
 
 extension Operation {
-  var wasAccepted: Bool { status < 400 }
   /// The key that sorts operations by time, those without one first.
   var start: Instant { span?.from ?? .distantPast }
 }

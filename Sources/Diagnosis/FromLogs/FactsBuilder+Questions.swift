@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Detectors
 import Primitives
 
@@ -40,11 +40,11 @@ extension FactsBuilder {
       return Facts.SignsOfLife(heartbeats: heartbeats(tally))
     }
     guard answersQuestions, let done = result.operation.span?.to else { return nil }
-    let host = instance.isNone ? clusterState.names.ip(client) : clusterState.names.ip(instance)
-    let open = clusterState.publication(of: service, from: host, at: done, among: publications)
+    let host = instance.isNone ? cluster.names.ip(client) : cluster.names.ip(instance)
+    let open = cluster.clients.publication(of: service, from: host, at: done, among: publications)
     guard open != nil || mayBeConnectedSinceBeforeLogs(instance, result) else { return nil }
     let end = [open?.to, result.operation.closedAt].compactMap(\.self).min()
-    let name = open.map { InputText(clusterState.names.text($0.client)) }
+    let name = open.map { InputText(cluster.names.text($0.client)) }
     return Facts.SignsOfLife(connection: .init(client: name, until: end?.milliseconds))
   }
 
@@ -52,7 +52,7 @@ extension FactsBuilder {
     Facts.SignsOfLife.Heartbeats(
       count: tally.count, refusedCount: tally.refusedCount, first: tally.first.at.milliseconds,
       last: tally.last.at.milliseconds, revival: tally.revival?.at.milliseconds,
-      goOn: tally.goesOn(at: clusterState.closing) && clusterState.shutdown == nil,
+      goOn: tally.goesOn(at: cluster.closing) && cluster.shutdown == nil,
       evidence: evidence.ids(tally.evidence))
   }
 
@@ -62,12 +62,12 @@ extension FactsBuilder {
   {
     let operation = result.operation
     guard operation.kind == .offline, !operation.persistent, let span = operation.span,
-      !clusterState.state(of: span.node).isV1(at: span.from),
+      !cluster.nodes[span.node].isV1(at: span.from),
       !result.deliveries.contains(where: { $0.reason == .absent })
     else { return false }
     // Its heartbeats would show in an access log, and its expiry in naming-server.log.
-    return clusterState.coverage.showsAllRequests(at: span.to)
-      && clusterState.servers.allSatisfy { clusterState.coverage.has(.namingServer, on: $0) }
-      && !clusterState.isRegisteredOverHTTP(instance)
+    return cluster.coverage.showsAllRequests(at: span.to)
+      && cluster.servers.allSatisfy { cluster.coverage.has(.namingServer, on: $0) }
+      && !cluster.heartbeats.isRegisteredOverHTTP(instance)
   }
 }

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // Finds the missed changes after which the logs show no repair.
@@ -10,7 +11,7 @@ extension FactsBuilder {
     func check(_ source: String, on node: NodeID, _ channel: Channel, since: Instant, arrived: Bool)
     {
       let log: LogKind = channel == .distro ? .protocolDistro : .alipayJraft
-      let isRead = clusterState.coverage.shows(log, on: node, at: since, proof: .none) != .missing
+      let isRead = cluster.coverage.shows(log, on: node, at: since, proof: .none) != .missing
       // With the log that would show a fault going on, a late arrival is the repair.
       if arrived, isRead { return }
       timely = timely ?? TimelyChanges(results, table)
@@ -33,13 +34,13 @@ extension FactsBuilder {
       let id = id(of: result.operation)
       for delivery in nodesByID[id, default: []].map({ result.deliveries[$0] }) {
         check(
-          id, on: delivery.node, clusterState.channel(of: result.operation),
+          id, on: delivery.node, cluster.requests.channel(of: result.operation),
           since: result.operation.start, arrived: delivery.to != nil)
       }
     }
     for row in facts.wrongListings.borrowed.filter({ $0.isUnexplainedMiss }) {
       guard let id = row.finding,
-        let node = clusterState.servers.first(where: { nodeName($0) == row.node })
+        let node = cluster.servers.first(where: { nodeName($0) == row.node })
       else { continue }
       check(id, on: node, .distro, since: Instant(row.from), arrived: false)
     }
@@ -54,7 +55,7 @@ private struct TimelyChanges {
     results.borrowed.visit { result in
       record(
         result.deliveries, at: result.operation.start,
-        table.history.cluster.channel(of: result.operation))
+        table.history.cluster.requests.channel(of: result.operation))
     }
     table.eachChange { one in
       record(one.deliveries.filter { $0.node != one.line.node }, at: one.line.at, .distro)

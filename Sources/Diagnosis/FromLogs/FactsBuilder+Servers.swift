@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // The servers: their version and platform, which decide commands and advice, their stalls, and their membership.
@@ -7,20 +8,20 @@ extension FactsBuilder {
   func addPlatformAndStarts() {
     facts.api = api
     facts.isStandalone = isStandalone
-    facts.shutdown = clusterState.shutdown?.milliseconds
-    facts.gaveUpStarting = clusterState.gaveUpStarting
-    facts.starting = clusterState.primaryNodes.compactMap { node in
-      clusterState.state(of: node).unfinishedStart.map { (nodeName(node), $0.milliseconds) }
+    facts.shutdown = cluster.shutdown?.milliseconds
+    facts.gaveUpStarting = cluster.gaveUpStarting
+    facts.starting = cluster.primaryNodes.compactMap { node in
+      cluster.nodes[node].unfinishedStart.map { (nodeName(node), $0.milliseconds) }
     }
-    for node in clusterState.primaryNodes {
-      facts.lastStarts[nodeName(node)] = clusterState.state(of: node).hasLastStartWorked
+    for node in cluster.primaryNodes {
+      facts.lastStarts[nodeName(node)] = cluster.nodes[node].hasLastStartWorked
     }
   }
 
   var api: NodeAPI {
-    let settings = clusterState.requestSettings
+    let settings = cluster.requestSettings
     return NodeAPI(
-      isV3: !clusterState.servers.isEmpty && clusterState.servers.allSatisfy { api(of: $0) == .v3 },
+      isV3: !cluster.servers.isEmpty && cluster.servers.allSatisfy { api(of: $0) == .v3 },
       contextPath: InputText(settings.contextPath), needsLogin: settings.needsLogin)
   }
 
@@ -32,12 +33,12 @@ extension FactsBuilder {
     }
   }
 
-  var hasServers: Bool { clusterState.nodeCount > 0 }
+  var hasServers: Bool { cluster.nodeCount > 0 }
 
   /// True if servers were read, and all of them run standalone.
-  var isStandalone: Bool { hasServers && clusterState.isStandalone }
+  var isStandalone: Bool { hasServers && cluster.isStandalone }
 
-  private var hasV3: Bool { clusterState.servers.contains { clusterState.state(of: $0).hasV3 } }
+  private var hasV3: Bool { cluster.servers.contains { cluster.nodes[$0].hasV3 } }
 
   /// The version and platform for advice about a node; for an application, those of the servers.
   func adviceScope(of node: NodeID) -> AdviceScope {
@@ -59,7 +60,7 @@ extension FactsBuilder {
   /// Nil if only applications were read.
   func serverVersion(of node: NodeID) -> ServerVersion? { hasServers ? version(of: node) : nil }
 
-  func isV1(_ node: NodeID) -> Bool { clusterState.state(of: node).isV1(at: clusterState.now) }
+  func isV1(_ node: NodeID) -> Bool { cluster.nodes[node].isV1(at: cluster.now) }
 
   func api(of node: NodeID) -> OfflineRequest.API {
     let version = version(of: node)
@@ -72,11 +73,11 @@ extension FactsBuilder {
 
   /// Fills `activity` and `longestRecentStallMs` of each node.
   func addActivity(_ assessment: LogAssessment) {
-    guard facts.nodes.count == clusterState.nodeCount else { return }
-    facts.nodes = zip(facts.nodes, clusterState.servers).map { node, id in
+    guard facts.nodes.count == cluster.nodeCount else { return }
+    facts.nodes = zip(facts.nodes, cluster.servers).map { node, id in
       var node = node
       let absences = assessment.problems.filter { $0.isUnresponsive && $0.nodes == [id] }
-      let stalls = clusterState.interruptions.stalls(on: id).filter { stall in
+      let stalls = cluster.interruptions.stalls(on: id).filter { stall in
         !absences.contains { $0.kind == .down && overlap($0, stall) }
       }
       let collections = assessment.collections[id, default: []]
@@ -86,7 +87,7 @@ extension FactsBuilder {
       let unexplained = stalls.filter { stall in !absences.contains { overlap($0, stall) } }
       node.activity =
         activity(.stall, unexplained) + activity(.collection, collections)
-        + activity(.restart, clusterState.restarts(of: id).map { $0.at...$0.at })
+        + activity(.restart, cluster.nodes[id].restarts.map { $0.at...$0.at })
       let silences = absences.filter { $0.kind == .silent }.map(\.period)
       node.longestRecentStallMs = longestRecent(stalls + collections + silences, on: id)
       return node
@@ -107,11 +108,11 @@ extension FactsBuilder {
 
   /// Nil if no stall is known, and the node's logs would not show a short one.
   private func longestRecent(_ stalls: [ClosedRange<Instant>], on node: NodeID) -> Int64? {
-    let since = clusterState.now - Self.recentMs
+    let since = cluster.now - Self.recentMs
     let longest = stalls.filter { $0.upperBound >= since }.map { $0.upperBound - $0.lowerBound }
       .filter { $0 >= Tolerance.sameMoment }.max()
-    guard longest == nil, clusterState.coverage.hasConnectionChecks(on: node),
-      clusterState.history(of: node).isRunning(at: clusterState.now)
+    guard longest == nil, cluster.coverage.hasConnectionChecks(on: node),
+      cluster.history(of: node).isRunning(at: cluster.now)
     else { return longest }
     return 0
   }
@@ -120,12 +121,11 @@ extension FactsBuilder {
   private func finalViews(_ findings: [Finding]) -> [MemberView] {
     let losses = findings.borrowed.filter { $0.rule == .memberFlapping && $0.healed == false }
     var views = memberViews
-    let addresses = Dictionary(firstOf: zip(clusterState.servers, views.map(\.address)))
-    for loss in losses where !loss.from.isNone {
-      let index = Int(loss.from.rawValue) - 1
+    let addresses = Dictionary(firstOf: zip(cluster.servers, views.map(\.address)))
+    for loss in losses where views.servers.contains(loss.from) {
       let peer = addresses[loss.to] ?? loss.key
-      guard views.indices.contains(index), views[index].members?[peer] != nil else { continue }
-      views[index].members?[peer] = .down
+      guard views[loss.from].members?[peer] != nil else { continue }
+      views[loss.from].members?[peer] = .down
     }
     for index in views.indices where index < facts.nodes.count {
       views[index].version = facts.nodes[index].version?.value.unredacted

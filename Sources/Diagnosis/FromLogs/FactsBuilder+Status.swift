@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // The present state of the instances, and their numbers for the metrics.
@@ -14,10 +15,10 @@ extension FactsBuilder {
     let moment = records.history.moment
     var status = ClusterStatus()
     status.at = facts.span.to.map { min($0, moment.milliseconds) }
-    status.nodes = nodes(clusterState.servers)
+    status.nodes = nodes(cluster.servers)
     let members = listedMembers
     status.areMembersKnown = isStandalone || !members.isEmpty
-    status.membersWithoutLogs = withoutLogs(members, readCount: clusterState.nodeCount)
+    status.membersWithoutLogs = withoutLogs(members, readCount: cluster.nodeCount)
     let wrong = Dictionary(
       grouping: facts.wrongListings.filter { !$0.isOver && $0.isCertain }, by: \.subject.ip)
     func isListedWrongly(_ instance: InstanceStatus) -> Bool {
@@ -53,15 +54,15 @@ extension FactsBuilder {
   private func isAddressOrConsumer(_ word: InputText, of instance: InstanceStatus) -> Bool {
     // Comparing the host first avoids making a subject for each instance.
     let address = word.unredacted.utf8.dropFirst(word.hasPrefix("[") ? 1 : 0)
-    let isOfHost = address.starts(with: clusterState.names.text(instance.host).utf8)
+    let isOfHost = address.starts(with: cluster.names.text(instance.host).utf8)
     if isOfHost, subject(of: instance).mayHave(address: word) { return true }
     return instance.consumers.contains { node($0.writer) == word }
   }
 
   private func subject(of instance: InstanceStatus) -> Facts.Subject {
     var made = subject(service: instance.service, instance: instance.instance)
-    made.ip = InputText(clusterState.names.text(instance.host))
-    made.fillPort(from: clusterState.ports)
+    made.ip = InputText(cluster.names.text(instance.host))
+    made.fillPort(from: cluster.ports)
     return made
   }
 
@@ -79,7 +80,7 @@ extension FactsBuilder {
       row.consumers[nodeName(listing.writer)] = cell(listing, at: moment)
     }
     row.lastChange = instance.lastOperation.map { id in
-      let operation = clusterState.operations[id]
+      let operation = cluster.operations[id]
       return ClusterStatus.Change(
         at: (operation.span?.from ?? operation.opener.at).milliseconds, kind: operation.kind,
         sender: name(operation.remote), via: operation.isLogged ? operation.via : nil,
@@ -112,11 +113,11 @@ extension FactsBuilder {
   func instanceCounts(_ records: InstanceRecords) -> InstanceCounts {
     let moment = records.history.moment
     let settled = moment - Self.minDisputeMs
-    let servers = clusterState.servers.enumerated().filter { isServing($0.element) }
+    let servers = cluster.servers.enumerated().filter { isServing($0.element) }
     // Without access logs a lag shows only in the sizes of lists, and its instance has no history of its own.
     let lagging = facts.unresolvedIssues.filter { issue in
       guard issue.isLag, issue.isCertain, let since = issue.since else { return false }
-      return issue.nodes.count < clusterState.nodeCount && since <= settled.milliseconds
+      return issue.nodes.count < cluster.nodeCount && since <= settled.milliseconds
     }
     let lags = Dictionary(lagging.map { ($0.subject.listedService, 1) }, uniquingKeysWith: +)
     var counts = InstanceCounts()
@@ -137,7 +138,7 @@ extension FactsBuilder {
 
   /// True for a member that is running, and whose logs still arrive.
   private func isServing(_ server: NodeID) -> Bool {
-    guard clusterState.disconnectedSince[server] == nil, clusterState.departure(of: server) == nil,
+    guard cluster.disconnectedSince[server] == nil, cluster.membership.departure(of: server) == nil,
       let name = node(server)
     else { return false }
     return !facts.nodeProblems.contains {
@@ -146,7 +147,7 @@ extension FactsBuilder {
   }
 
   private static func isDisputed(_ tracks: [ListingTrack], since time: Instant) -> Bool {
-    let settled = tracks.filter { $0.since ?? .distantPast <= time }
+    let settled = tracks.filter { !$0.since.happened(after: time) }
     return Set(settled.compactMap(\.last.state.isListed)).count > 1
   }
 }

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 package import Primitives
 
 // The histories of instances, and their wrong listings.
@@ -7,7 +8,7 @@ extension FactsBuilder {
   /// Selects the services and hosts that `askedNames` stand for.
   package var isAsked: ((ServiceID, NameID) -> Bool)? {
     guard let word = askedNames.last else { return nil }
-    let names = clusterState.names
+    let names = cluster.names
     return { service, host in
       let name = names.serviceName(service)
       if word == name || word == "\(names.group(service))@@\(name)" { return true }
@@ -47,7 +48,7 @@ extension FactsBuilder {
       let instance = subjects[row.key] ?? subject(of: row.key)
       subjects[row.key] = instance
       var made = Facts.WrongListing(row, instance, on: nodeName(row.node), at: moment)
-      made.operations = row.operations.map { id(of: clusterState.operations[$0]) }
+      made.operations = row.operations.map { id(of: cluster.operations[$0]) }
       let delivery = made.operations.first.flatMap { overdue[$0] }?.first { $0.node == made.node }
       made.cause = delivery?.cause ?? row.cause(among: problems).map { facts.nodeProblems[$0].id }
       made.finding = finding.map { facts.findings.borrowed.withElement(at: $0) { $0.id } }
@@ -74,7 +75,7 @@ extension FactsBuilder {
       return drawn
     }
     guard selection.hasTimeRange else { return all }
-    let called = Dictionary(grouping: calls) { clusterState.names.ip($0.instance) }
+    let called = Dictionary(grouping: calls) { cluster.names.ip($0.instance) }
     let isAsked = isAsked
     return all.filter { record in
       let key = record.key
@@ -88,7 +89,7 @@ extension FactsBuilder {
   }
 
   func subject(of key: InstanceKey) -> Facts.Subject {
-    let names = clusterState.names
+    let names = cluster.names
     let instance = key.address.isNone ? nil : names.knownInstance(key.service, key.address)
     var made = subject(service: key.service, instance: instance ?? .none, client: key.client)
     made.ip = name(key.host)
@@ -100,7 +101,7 @@ extension FactsBuilder {
     -> Facts.Timeline
   {
     var made = Facts.Timeline(subject: subject(of: record.key), trace: record.filterIndex)
-    made.nodes = zip(clusterState.servers, record.tracks).map { node, track in
+    made.nodes = zip(cluster.servers, record.tracks).map { node, track in
       Facts.Timeline.NodeHistory(node: nodeName(node), periods: periods(of: track))
     }
     made.consumers = consumers.map { self.history($0, of: record.key.service) }

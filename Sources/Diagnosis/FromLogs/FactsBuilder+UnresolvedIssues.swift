@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // Tasks about instances and services: their remedies, their causes, and the requests that fix them.
@@ -18,16 +19,16 @@ extension FactsBuilder {
   /// When the provider of an instance that is held twice made its new connection; nil for other issues.
   private func reconnectTime(_ issue: UnresolvedIssue) -> Instant? {
     guard issue.reason == .heldTwice, let operation = operation(of: issue) else { return nil }
-    return clusterState.reconnectTime(of: operation.client) ?? operation.span?.to
+    return cluster.clients.reconnectTime(of: operation.client) ?? operation.span?.to
   }
 
   /// The time by which the nodes drop the connection that keeps an instance listed; nil if there is none or it is overdue.
   private func expiryOfOldConnection(_ issue: UnresolvedIssue) -> Instant? {
     guard let reconnect = reconnectTime(issue) else { return nil }
     // A node that starts while its peers still hold the connection loads it, and begins to count again.
-    let loads = issue.nodes.compactMap { clusterState.state(of: $0).started.last?.at }
+    let loads = issue.nodes.compactMap { cluster.nodes[$0].started.last?.at }
     let expiry = loads.reduce(reconnect, max) + Tolerance.deadConnection
-    return expiry > clusterState.closing ? expiry : nil
+    return expiry > cluster.closing ? expiry : nil
   }
 
   private func unresolvedIssue(
@@ -53,7 +54,7 @@ extension FactsBuilder {
   }
 
   private func operation(of issue: UnresolvedIssue) -> Operation? {
-    issue.operation < 0 ? nil : clusterState.operations[issue.operation]
+    issue.operation < 0 ? nil : cluster.operations[issue.operation]
   }
 
   private func details(of issue: UnresolvedIssue) -> Facts.UnresolvedIssue.Details {
@@ -65,7 +66,7 @@ extension FactsBuilder {
       status: Int(issue.status), candidates: issue.candidates.map(subject),
       hiddenCount: Int(issue.hidden), failedNode: failed?.count == 1 ? failed?.first : nil,
       namespace: namespace(issue.subject.service), newNamespace: namespace(issue.twin),
-      nodeCount: facts.hasAllMembers ? clusterState.nodeCount : nil, isStandalone: isStandalone)
+      nodeCount: facts.hasAllMembers ? cluster.nodeCount : nil, isStandalone: isStandalone)
   }
 
   /// A remedy, with the request that carries it out or the index of the node problem that prevents that.
@@ -130,7 +131,7 @@ extension FactsBuilder {
   private func offlineInstance(of service: ServiceID) -> Finding.Subject? {
     var changed: Set<Facts.Subject> = []
     var offline: [Finding.Subject] = []
-    let accepted = clusterState.operations.of(service).filter(\.wasAccepted)
+    let accepted = cluster.operations.of(service).filter(\.wasAccepted)
     for operation in accepted.sorted(on: \.start, by: <).reversed() {
       let instance = subject(Finding.Subject(operation))
       if [.online, .register].contains(operation.kind),
@@ -150,17 +151,16 @@ extension FactsBuilder {
   }
 
   private func namespace(_ service: ServiceID) -> InputText {
-    let name = service.isNone ? "" : clusterState.names.namespace(service)
+    let name = service.isNone ? "" : cluster.names.namespace(service)
     return name.isEmpty ? "public" : InputText(name)
   }
 
   /// The nodes that can neither make changes nor receive them when the logs end.
   private func blockedNodes(_ problems: [NodeProblem]) -> [NodeID] {
-    let end = clusterState.closing
-    return clusterState.servers.filter { node in
+    let end = cluster.closing
+    return cluster.servers.filter { node in
       if problems.obstacle(on: [node]) != nil { return true }
-      return clusterState.history(of: node).raftOutage(in: .instanceMetadata, at: end, asOf: end)
-        != nil
+      return cluster.history(of: node).raftOutage(in: .instanceMetadata, at: end, asOf: end) != nil
     }
   }
 
@@ -168,10 +168,13 @@ extension FactsBuilder {
   private func target(
     for subject: Finding.Subject, preferring nodes: [NodeID], avoiding blocked: [NodeID]
   ) -> NodeID? {
-    let usable = (nodes + clusterState.servers).filter { node in
-      guard !blocked.contains(node), clusterState.departure(of: node) == nil else { return false }
+    let usable = (nodes + cluster.servers).filter { node in
+      guard !blocked.contains(node), cluster.membership.departure(of: node) == nil else {
+        return false
+      }
       // Up to 2.x the node forwards the request to the one that is responsible for the instance.
-      guard api(of: node) != .v3, let owner = clusterState.owner(of: subject.instance, seenBy: node)
+      guard api(of: node) != .v3,
+        let owner = cluster.requests.owner(of: subject.instance, seenBy: node)
       else { return true }
       return !blocked.contains(owner)
     }
@@ -197,12 +200,12 @@ extension FactsBuilder {
   ) -> OfflineRequest? {
     var named = subject(instance)
     if !instance.instance.isNone {
-      let names = clusterState.names
+      let names = cluster.names
       named.ip = InputText(names.loggedHost(names.address(instance.instance)))
     }
     guard var request = OfflineRequest(named, through: addresses(of: target), api: api(of: target))
     else { return nil }
-    let settings = clusterState.requestSettings
+    let settings = cluster.requestSettings
     let weight = settings.weight(of: instance.instance)
     request.contextPath = InputText(settings.contextPath)
     request.needsLogin = settings.needsLogin
@@ -211,7 +214,7 @@ extension FactsBuilder {
     // A request whose parameters were not logged may have changed the weight.
     if request.api != .v1KeepingWeight, weight?.isCertain != true {
       request.caveat = .setsWeight(request.weight)
-    } else if version(of: target)?.has(.patchForwarded) == false, !clusterState.isStandalone {
+    } else if version(of: target)?.has(.patchForwarded) == false, !cluster.isStandalone {
       request.caveat = .notForwarded
     }
     return request

@@ -1,11 +1,12 @@
-package import Analysis
+package import Cluster
 package import Detectors
+import Events
 package import Primitives
 
 /// Builds `Facts` from the results of the analysis: ids become names, and citations become evidence.
 package final class FactsBuilder {
-  let clusterState: ClusterState
-  let nodeNames: [InputText]
+  let cluster: ClusterState
+  let nodeNames: NodeTable<InputText>
   let clock: NodeClock
   var facts: Facts
   let evidence = EvidenceList()
@@ -19,7 +20,7 @@ package final class FactsBuilder {
   package var countsInstances = false
   /// Whether to add what only `sync` and `heartbeats` show: connections and the lines of heartbeats.
   package var answersQuestions = false
-  private(set) lazy var publications = answersQuestions ? clusterState.publications : [:]
+  private(set) lazy var publications = answersQuestions ? cluster.clients.publications : [:]
   /// Whether an output counts the registrations and departures that all nodes showed in time.
   package var listsTimelyChanges = true
   /// The service and the instance that the report will be narrowed to.
@@ -75,24 +76,24 @@ package final class FactsBuilder {
   /// Creates a builder for the given cluster state.
   ///
   /// - Parameters:
-  ///   - clusterState: the cluster state at the end of the merged timeline.
-  ///   - nodeNames: the names by node number; index 0 is unused.
+  ///   - cluster: the cluster state at the end of the merged timeline.
+  ///   - nodeNames: the name of each writer.
   ///   - base: the parts that the pipeline has filled: tool, nodes, coverage, input problems, sync, unmatched shapes.
-  package init(clusterState: ClusterState, nodeNames: [String], base: Facts) {
-    self.clusterState = clusterState
-    self.nodeNames = nodeNames.map { InputText($0) }
+  package init(cluster: ClusterState, nodeNames: NodeTable<String>, base: Facts) {
+    self.cluster = cluster
+    self.nodeNames = NodeTable(nodeNames.map { InputText($0) })
     clock = NodeClock(base)
     facts = base
   }
 
   func node(_ id: NodeID) -> InputText? {
-    id.isNone || Int(id.rawValue) >= nodeNames.count ? nil : nodeNames[Int(id.rawValue)]
+    id.isNone || id >= nodeNames.endIndex ? nil : nodeNames[id]
   }
 
   /// The name of a node, or empty if no line names one.
   func nodeName(_ id: NodeID) -> InputText { node(id) ?? "" }
 
-  func name(_ id: NameID) -> InputText? { id.isNone ? nil : InputText(clusterState.names.text(id)) }
+  func name(_ id: NameID) -> InputText? { id.isNone ? nil : InputText(cluster.names.text(id)) }
 
   func nodes(_ ids: [NodeID]) -> [InputText] {
     (ids.count > 1 ? Set(ids).sorted() : ids).compactMap(node)
@@ -129,8 +130,8 @@ package final class FactsBuilder {
 
     facts.recordOmitted(omittedHistoryCount, from: "timelines")
     if comparesNodes { facts.recordOmitted(table.omittedRowCount, from: "wrongListings") }
-    facts.recordOmitted(clusterState.consumers.omitted, from: "consumerLists")
-    facts.fillPorts(from: clusterState.ports)
+    facts.recordOmitted(cluster.consumers.omitted, from: "consumerLists")
+    facts.fillPorts(from: cluster.ports)
     facts.setFindings(facts.findings)
 
     applyTimeRange(results, assessment)
@@ -238,7 +239,7 @@ package final class FactsBuilder {
   private func cite(_ shown: Shown, _ results: [OperationResult], _ table: ListingTable) {
     evidence.maxCount = maxListLength
     for problem in shown.problems {
-      evidence.cite(clusterState.decidingLines(of: problem).lines + problem.evidence)
+      evidence.cite(cluster.links.decidingLines(of: problem).lines + problem.evidence)
     }
     for issue in shown.issues + shown.retriedClicks { evidence.cite(issue.evidence) }
     for finding in shown.findings {

@@ -1,5 +1,6 @@
-package import Analysis
+package import Cluster
 package import Detectors
+import Events
 package import Primitives
 
 /// The first step of an assessment: the conclusions that need all findings and the cluster state at once.
@@ -46,35 +47,34 @@ package struct LogAssessment {
 
   /// Assesses the results of operations and the `standing` findings, which belong to no operation.
   package init(
-    _ given: [OperationResult], standing: [Finding], _ clusterState: ClusterState,
+    _ given: [OperationResult], standing: [Finding], _ cluster: ClusterState,
     _ context: Context = Context()
   ) {
     var settled = standing.borrowed.map { finding in
-      var settled = finding.healedIfQuiet(clusterState)
+      var settled = finding.healedIfQuiet(cluster)
       guard context.isDoubtful(finding) else { return settled }
       settled.verdict = .possible
       settled.severity = min(settled.severity, .notice)
       return settled
     }
     settled.removeAll(where: context.isRejected)
-    collections = clusterState.collections
-    let found = NodeProblemFinder.of(
-      settled, at: clusterState.now, clusterState, collections: collections)
+    collections = cluster.garbageCollections.byNode
+    let found = NodeProblemFinder.of(settled, at: cluster.now, cluster, collections: collections)
     triage = ErrorTriage(
-      consume settled, beside: given.flatMap { $0.findings }, problems: found, clusterState)
+      consume settled, beside: given.flatMap { $0.findings }, problems: found, cluster)
     problems = context.comparesNodes ? found : []
-    let history = ClusterHistory(clusterState, problems: problems)
+    let history = ClusterHistory(cluster, problems: problems)
     let records = InstanceRecords(history, store: context.store, given)
-    let threads = clusterState.isFinished ? context.threads : 1
+    let threads = cluster.isFinished ? context.threads : 1
     let listings = ListingTable(records, isAsked: context.isAsked, threads: threads)
     let results = context.rules.completing(given, from: listings)
-    let requests = UnfinishedRequests(results, clusterState, records: records)
+    let requests = UnfinishedRequests(results, cluster, records: records)
     (self.listings, self.results, rules) = (listings, results, context.rules)
     let detected = Self.excusingMaintenance(triage.findings, found)
     self.requests = requests
     issues =
       context.comparesNodes
-      ? UnresolvedIssues.of(requests, detected, problems: problems, clusterState) : []
+      ? UnresolvedIssues.of(requests, detected, problems: problems, cluster) : []
     let ofOperations = results.borrowed.filter { !$0.findings.isEmpty }.flatMap(requests.findings)
     func isUsable(_ finding: Finding) -> Bool {
       context.comparesNodes && !context.isRejected(finding) && !context.isDoubtful(finding)
@@ -151,11 +151,11 @@ package struct LogAssessment {
   /// The findings and problems, with the outages of pods in place of the problems that they explain.
   package func conclusions(
     with outages: [(outage: PodOutage, node: NodeID?)], at now: Instant,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) -> (findings: [Finding], problems: [NodeProblem]) {
     guard !outages.isEmpty else { return (findings, problems) }
     // A pod's status can show that a stop was planned, or that it was not.
-    let merged = NodeProblemFinder.merging(outages, into: problems, at: now, clusterState)
+    let merged = NodeProblemFinder.merging(outages, into: problems, at: now, cluster)
     let detected = Self.excusingMaintenance(triage.findings, merged)
     return (listings.removingRestated(detected, by: malfunctions) + listingFindings, merged)
   }

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // Decides which node problems are one incident, and for how long after them trouble is to be expected.

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 package import Primitives
 
 /// Wrong listings of one kind, with the nodes and the time that are true of each of their instances.

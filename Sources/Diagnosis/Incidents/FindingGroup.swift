@@ -1,4 +1,3 @@
-import Analysis
 import Detectors
 import Primitives
 

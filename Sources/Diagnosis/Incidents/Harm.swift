@@ -1,5 +1,5 @@
-import Analysis
 package import Detectors
+import Events
 package import Primitives
 
 /// The totals of some wrong listings: those of an incident, or of one of its services or kinds.

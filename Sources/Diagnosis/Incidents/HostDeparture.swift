@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 package import Primitives
 
 /// Several instances of one host that left all nodes at once, without a request.

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// Completes an incident from its parts: its kind, subjects, tasks, severity and end.

@@ -1,11 +1,23 @@
-import Analysis
+import Cluster
 import Detectors
 import Primitives
 
-/// The incidents and standing risks as a report for people has them: recurrences are folded, and the main one is first.
+/// Selects, folds and ranks the incidents and standing risks that a report shows.
 ///
-/// Every task ends up in exactly one of them. Ordinary operations and notices that need no action are in neither,
-/// unless they are related to an incident.
+/// In `fixtures/offline-forgotten-3.1.0`, two unrelated things go wrong:
+///
+///     node2 06:30:30      "POST /nacos/v3/client/ns/instance?…&ip=10.88.0.2&…" 200   and five more
+///     node1 06:31:19      "PUT /v3/console/ns/instance HTTP/1.1" 200
+///     node3 06:32:40,803  Remove expired metadata … metadataId='10.77.0.102:8080:DEFAULT' …
+///     node3 06:33:17,054  Client change for service … name='orders' …_10.77.0.102_41486
+///
+/// The six registrations that reached only one node each are one incident, and the offline instance
+/// that came back is another. The first is the main one, because it has a certain task and its
+/// lists are still wrong, while the second leaves only something to check. Their numbers follow the
+/// start times, whatever the rank.
+///
+/// Every task ends up in exactly one incident or in the standing risks. Ordinary operations and
+/// notices that need no action are in neither, unless they are related to an incident.
 struct IncidentGrouping {
   private(set) var incidents: [Incident] = []
   private(set) var standingRisks = StandingRisks()

@@ -1,5 +1,6 @@
+import Cluster
 import Detectors
-import Analysis
+import Events
 import Primitives
 
 /// Decides which node problems, findings, operations and unresolved issues belong together.

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// A finding, an operation or an unresolved issue, reduced to what decides its incident.

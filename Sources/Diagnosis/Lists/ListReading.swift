@@ -1,4 +1,3 @@
-import Analysis
 package import Explaining
 package import Primitives
 

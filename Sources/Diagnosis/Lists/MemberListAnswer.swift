@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 package import Detectors
+import Events
 package import JSON
 import Primitives
 

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 package import Primitives
 
 extension Facts {

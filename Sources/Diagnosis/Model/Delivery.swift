@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 package import Primitives
 
 extension Facts {
@@ -7,8 +7,8 @@ extension Facts {
   /// Every output takes its delays from these.
   package struct Delivery: Sendable {
     package var node: InputText = ""
-    package var end = Analysis.Delivery.End.unknown
-    package var reason: Analysis.Delivery.Reason?
+    package var end = Cluster.Delivery.End.unknown
+    package var reason: Cluster.Delivery.Reason?
     /// When the node's list first showed the change, if a line dates that.
     package var interval: Interval?
     /// The bounds of the delay without `downMs`; the lower one may be negative.
@@ -32,7 +32,7 @@ extension Facts {
     package var finding: String?
     package var evidence: [String] = []
 
-    package var state: Analysis.Delivery.State { .init(end, reason) }
+    package var state: Cluster.Delivery.State { .init(end, reason) }
 
     /// The least that the delay can have been.
     package var milliseconds: Int64 { max(0, leastMs ?? 0) }

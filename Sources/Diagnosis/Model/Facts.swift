@@ -1,5 +1,6 @@
-package import Analysis
+import Cluster
 import Detectors
+package import Events
 package import Primitives
 
 /// What the input of a run shows, with names instead of ids and without a sentence.

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 package import Primitives
 
 extension Facts {
@@ -42,7 +43,7 @@ extension Facts {
 
   /// The node problems that continue and are a state of the members, which no list of instances need show.
   package var memberProblems: [NodeProblem] {
-    let states: [Analysis.NodeProblem.Kind?] = [.outsideRaft, .addressChanged, .misconfigured]
+    let states: [Cluster.NodeProblem.Kind?] = [.outsideRaft, .addressChanged, .misconfigured]
     return nodeProblems.filter { !$0.isOver && ($0.isFromAnswers || states.contains($0.kind)) }
   }
 

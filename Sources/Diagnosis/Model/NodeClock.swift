@@ -1,4 +1,3 @@
-import Analysis
 import Primitives
 
 /// The time zone in which a run shows times: that of the nodes, so that they can be found in the logs, or else UTC.

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+import Events
 package import Primitives
 
 extension Facts.NodeProblem {

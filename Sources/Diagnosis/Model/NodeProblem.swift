@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 package import Detectors
 package import Primitives
 
@@ -7,7 +7,7 @@ extension Facts {
   package struct NodeProblem: Sendable {
     package var id = ""
     /// Nil in a stored report whose kind this release does not know.
-    package var kind: Analysis.NodeProblem.Kind?
+    package var kind: Cluster.NodeProblem.Kind?
     /// The node that was paused, down or common to all broken links; otherwise both ends of the link.
     package var nodes: [InputText] = []
     package var interval = Interval()

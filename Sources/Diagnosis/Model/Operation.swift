@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 package import Detectors
 package import Primitives
 
@@ -9,8 +9,8 @@ extension Facts {
   }
 
   package struct Operation: Sendable {
-    package typealias Kind = Analysis.Operation.Kind
-    package typealias Channel = Analysis.Operation.RequestChannel
+    package typealias Kind = Cluster.Operation.Kind
+    package typealias Channel = Cluster.Operation.RequestChannel
 
     package var id = ""
     package var kind = Kind.write

@@ -1,5 +1,6 @@
+package import Cluster
 import Detectors
-package import Analysis
+import Events
 package import Primitives
 
 extension Facts {

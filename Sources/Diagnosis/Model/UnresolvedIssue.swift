@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 package import Detectors
 package import Primitives
 

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// The findings about the instances on which the members answer differently.
@@ -49,7 +50,7 @@ extension Facts {
   }
 
   /// The differences between the lists that a problem explains, and no other has.
-  func differences(explainedBy problem: NodeProblem, _ details: Analysis.NodeProblem) -> [Finding] {
+  func differences(explainedBy problem: NodeProblem, _ details: Cluster.NodeProblem) -> [Finding] {
     guard details.blocksChanges || details.kind == .missingCopy else { return [] }
     let explained = nodeProblems.consequenceIDs
     // Answers show a fault only once the members have dropped each other.

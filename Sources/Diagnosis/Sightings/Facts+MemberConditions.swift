@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Input
 import JSON
 import Primitives
@@ -11,7 +12,7 @@ extension Facts {
   ) {
     let hasLoggedSwitch = findings.contains { $0.matches(.switchChanged) && $0.isOngoing }
     var risks: [Finding] = []
-    var faults: [(problem: NodeProblem, signs: Analysis.NodeProblem)] = []
+    var faults: [(problem: NodeProblem, signs: Cluster.NodeProblem)] = []
     for period in periods {
       let end = period.began.map { period.ended ?? max($0, span.end) }
       let interval = Interval(from: period.began, to: end)
@@ -61,7 +62,7 @@ extension Facts {
 
   /// Adds the faults that answers show, unless the logs show a problem of the same node: they have more signs.
   private mutating func add(
-    fromAnswers faults: [(problem: NodeProblem, signs: Analysis.NodeProblem)]
+    fromAnswers faults: [(problem: NodeProblem, signs: Cluster.NodeProblem)]
   ) {
     let logged = nodeProblems.filter {
       !$0.isOver && !$0.isMild && $0.blockage.window(for: [.distro, .raft]) != nil

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 // How a sighting continues the wrong listings, the charts, the deliveries and the tasks.

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 
 /// Derives tasks from saved lists that differ or have no instance to call, and from pasted writes that no list confirms.

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// The status as the logs show it, against which each sighting is weighed to give a cell.

@@ -1,4 +1,3 @@
-import Analysis
 import Primitives
 
 /// The sightings in the answers of the members, and the status that they give.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 package import Input
 import Primitives
 

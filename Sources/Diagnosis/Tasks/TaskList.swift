@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// Decides what is left to do or to check when the logs end, and in which order.

@@ -60,8 +60,7 @@ package final class FollowAlerts {
         throw UsageError(
           processEnvironment.exists(word)
             ? FollowWords.alertIsFile(reason: error.reason)
-            : FollowWords.noReceiver(reason: error.reason)
-        )
+            : FollowWords.noReceiver(reason: error.reason))
       }
     }
     let path = String(word.dropFirst())

@@ -22,8 +22,7 @@ struct FollowReporter {
 
   /// Continues from the sections of the state file; `position` is the log time up to which they are complete.
   init(
-    _ session: FollowSession, sections: [String: [UInt8]], position: Int64?,
-    begins: LogStartTimes?
+    _ session: FollowSession, sections: [String: [UInt8]], position: Int64?, begins: LogStartTimes?
   ) {
     self.session = session
     previous = position.flatMap { end in begins.map { PreviousRun(end: end, begins: $0) } }

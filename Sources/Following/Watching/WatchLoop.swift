@@ -1,6 +1,6 @@
-package import Analysis
 package import Arguments
 package import Console
+package import Events
 import Input
 import NacosAPI
 package import Outputs
@@ -63,7 +63,7 @@ package struct WatchLoop {
   package mutating func run() {
     if processEnvironment.errIsTerminal { HeldMessages.hold() }
     // The nodes of a stream are not known yet.
-    if live.run.plan.streams.all.isEmpty { checkNodeNames(live.run.nodeNames) }
+    if live.run.plan.streams.all.isEmpty { checkNodeNames(Array(live.run.nodeNames)) }
     var nextDraw = Int64.min
     while processEnvironment.signal() == 0, !terminal.shouldQuit() {
       let now = MonotonicClock.milliseconds

@@ -57,7 +57,6 @@ enum ExportProbe: Equatable {
     let isOfOneNode = !isPage && records.allSatisfy(\.writer.isEmpty)
     self = scanner.hasLines && isWrittenLog || isPaste ? .other : .export(isOfOneNode: isOfOneNode)
   }
-
 }
 
 extension ExportRecord {

@@ -17,9 +17,12 @@ extension SourceTreeBuilder {
       demultiplexedNodes.insert(key)
       tree.demultiplexedNodes.insert(whole.name)
     }
+    func fileName(of part: String) -> Path {
+      guard part.isEmpty else { return Path(part) }
+      return isPipe ? source.lastComponent : Path("stdin")
+    }
     for part in parts {
-      let isMain = part.file.isEmpty
-      let name = isMain ? isPipe ? source.lastComponent : Path("stdin") : Path(part.file)
+      let name = fileName(of: part.file)
       let directory = part.node.map { source.appending(Path($0)) } ?? source
       let hasLayout = Self.readOptions(of: name, layouts).format != nil
       for segment in part.files {
@@ -29,11 +32,12 @@ extension SourceTreeBuilder {
           var file = file(path, status, named: hasLayout ? name : source)
         else { continue }
         file.name = LogFileName(name)
-        file.shown = (isMain ? source : directory.appending(name.lastComponent)).text + suffix
-        file.isExplicit = isMain
+        file.shown =
+          (part.file.isEmpty ? source : directory.appending(name.lastComponent)).text + suffix
+        file.isExplicit = part.file.isEmpty
         reportIfNotFollowed(file)
         // Text before the first header, such as a login banner, is no reason to reject the stream.
-        if isMain, parts.count == 1, !known.contains(file.groupKey) {
+        if part.file.isEmpty, parts.count == 1, !known.contains(file.groupKey) {
           _ = addExplicitFile(file, sourceName: source.text, key, whole)
         } else if isSplit, let label = part.node {
           let node = given.map { "\($0)-\(label)" } ?? label

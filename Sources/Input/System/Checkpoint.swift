@@ -104,7 +104,6 @@ package struct CheckpointError: Error, Equatable, Sendable {
   package static func damaged(_ what: String) -> Self {
     Self(words: StateWords.damaged(what: what))
   }
-
 }
 
 /// Reads what `StateWriter` wrote, in the same order.

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 
 /// Turns the successive reports of a live run into messages for people.
@@ -67,7 +67,7 @@ package struct FollowFeed {
     lateChanges?.adopt(diagnosis, at: moment)
     guard let horizon else { return }
     operations.horizon = horizon
-    if moment.isLast { operations.completedUntil = horizon }
+    if moment.isLast { operations.tracker.previousRun.completedUntil = horizon }
   }
 
   /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 
 /// Decides what to say about an incident, given the open entries under which its members were announced.
@@ -22,7 +22,10 @@ struct IncidentAnnouncement {
   /// The shortest time between two messages about an incident that goes on, in ms.
   private static let pauseMs = OwnDuration.minutes(1)
 
-  init(_ incident: LiveIncident, after earlier: [Entry], at moment: FollowMoment) {
+  init(
+    _ incident: LiveIncident, after earlier: [Entry], _ past: PreviousMessages,
+    at moment: FollowMoment
+  ) {
     self.incident = incident
     self.moment = moment
     isMerged = earlier.count > 1
@@ -31,11 +34,8 @@ struct IncidentAnnouncement {
       merged?.causes = earlier.flatMap(\.causes)
       merged?.wasPrinted = earlier.contains(where: \.wasPrinted)
     }
-    // The state file has only the ids of what an earlier run announced.
-    let restored = Set(earlier.flatMap(\.restoredIDs))
-    let announced = incident.causes.filter { restored.contains($0.id) }
-    merged?.causes += announced.map(\.brief)
-    merged?.restoredIDs = restored.subtracting(announced.map(\.id))
+    let known = merged?.causes.map(\.id) ?? []
+    merged?.causes += incident.causes.filter { past.has($0) && !known.contains($0.id) }.map(\.brief)
     previous = merged
     if !moment.disconnected.isEmpty {
       let ids = Set(incident.memberIDs)

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// Decides which late changes get a line: once when a node still lacks one, and once when it arrives.

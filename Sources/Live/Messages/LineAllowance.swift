@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 
 /// The counts of the lines that a `LineAllowance` refused, which share one line.
 protocol FoldedLines {

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
@@ -21,11 +22,9 @@ package struct OperationFeed {
   /// An operation whose line is due, with its entry if it has had one before.
   private typealias Change = (progress: OperationProgress, before: ChangeTracker.Entry?)
 
-  private var tracker = ChangeTracker(nil)
+  var tracker = ChangeTracker(nil)
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
   var horizon = Int64.min
-  /// The end of a previous run that analysed its logs to their last line, and so printed all that they show.
-  var completedUntil = Int64.min
   private var routine = LineAllowance<Folded>.scarce
   private var troubled = LineAllowance<Folded>.generous
   /// The number of operations that were printed or folded.
@@ -52,7 +51,7 @@ package struct OperationFeed {
     for (progress, before, at) in due.sorted(on: \.at, by: <) {
       if before == nil { count += 1 }
       record(progress, after: before)
-      let isOld = (progress.isWaiting ? progress.began : at) < completedUntil
+      let isOld = tracker.previousRun.has(changeAt: progress.isWaiting ? progress.began : at)
       if before != nil, isOld { continue }
       lines += flush(at: at)
       let hasTrouble = before != nil || progress.isWaiting || progress.hasGoneWrong

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 
 /// How far one operation has spread: the line that `follow` prints and `status --watch` shows.
 package struct OperationProgress {

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 
 /// Counts routine notices, of which a busy cluster has several a minute, instead of printing each.
 package struct RoutineNotices {

@@ -45,7 +45,7 @@ extension ChangeTracker {
       for index in stride(from: 6, to: row.count, by: 2) {
         entry.members[row[index - 1]] = Severity(rawValue: row[index])
       }
-      entry.restoredIDs = Set(entry.members.keys)
+      previousRun.memberIDs.formUnion(entry.members.keys)
       store(entry)
     }
     isChanged = false

@@ -43,8 +43,6 @@ struct ChangeTracker {
     var began: Int64?
     /// The causes that its messages have given.
     var causes: [Facts.Finding] = []
-    /// The members that a previous run has reported, and that this run has not yet recognised as causes.
-    var restoredIDs: Set<String> = []
     var wasPrinted = true
     var isMissing = false
 
@@ -67,6 +65,7 @@ struct ChangeTracker {
   private(set) var entries: [String: Entry] = [:]
   /// Whether the entries differ from those that were last saved.
   var isChanged = false
+  var previousRun = PreviousMessages()
 
   var openEntries: [Entry] { entries.values.filter { !$0.isOver } }
 

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 
 /// The change of a finding's state that causes it to be reported.

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 package import Primitives
 
 /// The older results that a live run still reports after it has discarded their source data.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 package import Primitives
 
 /// The point of a live run at which a report was made.

@@ -70,7 +70,8 @@ struct IncidentTracker {
     mayChange = history.present.contains { $0.mayChange(at: moment.now) }
     var newIDs: Set<String> = []
     return zip(history.present, history.earlier).compactMap { incident, earlier in
-      let announcement = IncidentAnnouncement(incident, after: earlier, at: moment)
+      let announcement = IncidentAnnouncement(
+        incident, after: earlier, tracker.previousRun, at: moment)
       if announcement.isDeferred { mayChange = true }
       guard announcement.isNeeded else { return nil }
       let id = tracker.id(

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 package import Detectors
+import Events
 import Primitives
 
 /// An incident, or a finding that stands alone, as of one report of a live run.

@@ -1,8 +1,9 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 /// Where a record begins in the files of its stream.
 struct LinePosition: Comparable {
@@ -258,7 +259,7 @@ struct FirstPassResult {
       guard
         let setting = FirstPassResult.setting(silence.since, silence.until, sources, conclusions)
       else { continue }
-      clockChanges[conclusions.nodeNames[Int(silence.since.node.rawValue)]] = [setting]
+      clockChanges[conclusions.nodeNames[silence.since.node]] = [setting]
     }
     if unorderedFiles.isEmpty, clockChanges.isEmpty { return nil }
   }
@@ -275,7 +276,7 @@ struct FirstPassResult {
       sources.filter { $0.run.node == node }.compactMap { timeline.newest(of: $0.run.id) }.max()
     }
     let ends = clusterState.servers.filter { $0 != since.node }.compactMap { node -> Instant? in
-      guard conclusions.cutoff != nil else { return clusterState.state(of: node).lastSeen }
+      guard conclusions.cutoff != nil else { return clusterState.nodes[node].lastSeen }
       // The cluster state has not seen the end of the logs.
       guard let end = lastTimestamp(of: node), end != Record.noTimestamp,
         let ahead = conclusions.ahead(node)

@@ -1,6 +1,6 @@
-import Primitives
-import Analysis
+import Events
 import Input
+import Primitives
 
 /// Determines the log kind and the node of each source before the analysis starts.
 ///

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Finds the last lines of a log that were not understood and may show a listing; only a deploy check needs that.

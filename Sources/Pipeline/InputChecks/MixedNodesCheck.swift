@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Detects that several nodes wrote one log: a shared volume, or an export without a host column.

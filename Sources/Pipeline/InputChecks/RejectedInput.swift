@@ -1,8 +1,7 @@
-import Input
-import Analysis
 import Detectors
-import Primitives
+import Input
 import Outputs
+import Primitives
 
 /// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.
 struct RejectedInput {

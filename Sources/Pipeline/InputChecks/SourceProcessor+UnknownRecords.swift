@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 // Distinguishes a log in a foreign layout from one that a few unknown messages flood.

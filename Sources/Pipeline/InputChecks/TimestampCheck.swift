@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Detects a log whose timestamps were mostly not read, because an unknown prefix or export format surrounds its lines.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Primitives
 
 /// Detects that lines repeatedly arrive late, and computes a longer wait for them.

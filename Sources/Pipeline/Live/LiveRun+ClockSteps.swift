@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 // Steps of a server's clock while it is followed.
@@ -10,7 +11,7 @@ extension LiveRun {
   mutating func restartForClockStep() -> Bool {
     if unread.isEmpty { analyzer.timeline.judgeClockSteps() }
     guard let (node, step) = analyzer.timeline.newClockStep else { return false }
-    plan.addClockStep(step, of: nodeNames[Int(node.rawValue)])
+    plan.addClockStep(step, of: nodeNames[node])
     lateness.forgetLateRecords()
     restart()
     return true

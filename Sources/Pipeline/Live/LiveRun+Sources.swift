@@ -1,8 +1,9 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 package import Input
-import Primitives
 package import Outputs
+import Primitives
 
 // Tracks the sources and decides which of them to read.
 extension LiveRun {
@@ -201,7 +202,7 @@ extension LiveRun {
 
   private func alarmHash(standing: [Finding]) -> Int {
     let cluster = analyzer.clusterState
-    let signs = cluster.observations.revision &+ cluster.listingRevision
+    let signs = cluster.observations.revision &+ cluster.services.listingRevision
     let gaps =
       (plan.pods?.outages.hashValue ?? 0) &+ mirrors.gaps.hashValue &+ vanishedGaps.hashValue
     return standing.reduce(signs &+ gaps) { hash, finding in
@@ -262,7 +263,7 @@ extension LiveRun {
     var newest: [String: Int64] = [:]
     for source in sources where source.newest != Record.noTimestamp && isAnalysed(source) {
       guard let zone = analyzer.ahead(source.run.node)?.zone else { continue }
-      let name = nodeNames[Int(source.run.node.rawValue)]
+      let name = nodeNames[source.run.node]
       newest[name] = max(newest[name, default: .min], source.newest - zone)
     }
     return newest
@@ -282,7 +283,7 @@ extension LiveRun {
   var aheadByServer: [String: Int64] {
     var aheads: [String: Int64] = [:]
     for node in analyzer.clusterState.servers {
-      aheads[nodeNames[Int(node.rawValue)]] = analyzer.ahead(node).map { $0.zone + $0.clock }
+      aheads[nodeNames[node]] = analyzer.ahead(node).map { $0.zone + $0.clock }
     }
     return aheads
   }
@@ -319,8 +320,7 @@ extension LiveRun {
       written.insert(source.run.node)
     }
     let names = nodeNames
-    return analyzer.clusterState.servers.filter { !written.contains($0) }
-      .map { names[Int($0.rawValue)] }
+    return analyzer.clusterState.servers.filter { !written.contains($0) }.map { names[$0] }
   }
 
   package var directories: Set<Path> { follow.directories }

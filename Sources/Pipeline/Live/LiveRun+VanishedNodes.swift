@@ -1,4 +1,3 @@
-import Analysis
 import Input
 import Primitives
 

@@ -1,7 +1,7 @@
-import Analysis
+import Events
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 // Assigns the followed logs to servers and applications. The servers are fixed when a run begins; applications are
 // added as their logs appear.
@@ -37,8 +37,8 @@ extension LiveRun {
 
   /// Returns the server to which a log found under `name` belongs, or none.
   func server(named name: String, writing kind: LogKind) -> NodeID {
-    let number = nodeNames[...analyzer.clusterState.nodeCount].firstIndex(of: name)
-    return kind == .client ? .none : NodeID(UInt16(number ?? 0))
+    let server = analyzer.clusterState.servers.first { nodeNames[$0] == name }
+    return kind == .client ? .none : server ?? .none
   }
 
   func isOfServer(_ source: Source) -> Bool {
@@ -88,7 +88,7 @@ extension LiveRun {
     let names = WriterAssignment.applicationNames(
       of: all.map { (sources[$0].node, follow.stream(sources[$0].run.id)) },
       given: Set(plan.sources.compactMap(\.node)),
-      servers: Set(nodeNames[...analyzer.clusterState.nodeCount]))
+      servers: Set(nodeNames.prefix(analyzer.clusterState.nodeCount + 1)))
     let groups = Dictionary(zip(names, all.map { [$0] }), uniquingKeysWith: +)
     for (name, indices) in groups.sorted(by: { $0.key < $1.key }) {
       let unread = indices.filter { !sources[$0].isRead }
@@ -96,7 +96,7 @@ extension LiveRun {
       // An application keeps its first name, even if a further log would give it another.
       var node = sources[indices[0]].run.node
       if node.isNone {
-        node = NodeID(UInt16(nodeNames.count))
+        node = nodeNames.endIndex
         let streams = indices.map { follow.stream(sources[$0].run.id) }
         var application = TimelineSetup.configuration(
           of: DiscoveredNode(name, role: .application, streams: streams), id: node, plan)

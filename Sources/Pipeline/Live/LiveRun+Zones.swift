@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Input
 import Primitives
 
@@ -18,7 +19,7 @@ extension LiveRun {
   mutating func rememberZones() {
     for node in analyzer.clusterState.servers {
       guard let zone = analyzer.timeline.zones(of: node).last else { continue }
-      plan.formerZones[nodeNames[Int(node.rawValue)]] = zone
+      plan.formerZones[nodeNames[node]] = zone
     }
   }
 

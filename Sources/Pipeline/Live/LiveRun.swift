@@ -1,7 +1,7 @@
-package import Analysis
+package import Events
 package import Input
-import Primitives
 package import Outputs
+package import Primitives
 
 /// Analyses growing logs.
 ///
@@ -28,7 +28,7 @@ package struct LiveRun: ~Copyable {
   private let slice = BatchRun.ExtractedChunk()
   var analyzer: Analyzer
   /// Node names indexed by node id; index 0 is unused.
-  package var nodeNames: [String] { analyzer.nodeNames }
+  package var nodeNames: NodeTable<String> { analyzer.nodeNames }
   /// The nodes whose configuration files were known when the timeline was created.
   private var configured: Set<String> = []
   /// The applications whose logs have not quoted the time of a server yet.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Glibc
 import Input
 import Primitives

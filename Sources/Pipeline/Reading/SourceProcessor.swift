@@ -1,8 +1,8 @@
-import Analysis
 import Detectors
+import Events
 package import Input
-package import Primitives
 import Outputs
+package import Primitives
 import Synchronization
 
 /// The second stage of processing a source, which turns scanned records into events.

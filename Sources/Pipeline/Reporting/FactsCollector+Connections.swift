@@ -1,4 +1,3 @@
-import Analysis
 import Outputs
 import Primitives
 
@@ -10,7 +9,7 @@ extension FactsCollector {
     // A later line may have shown that the address is that of a proxy.
     let own = asked.all.filter { cluster.names.ip($0.key) == asked.host }
     return Array(own).sorted(on: { cluster.names.text($0.key) }, by: <).map { client, connection in
-      let owner = connection.owner ?? cluster.onlyNativeNode(of: client)
+      let owner = connection.owner ?? cluster.clients.onlyNativeNode(of: client)
       // The id has the time of the connect, which cannot be compared with lines of an unknown zone.
       let hasZone = cluster.servers.allSatisfy(cluster.clocks.knowsZone)
       let lastSeen = connection.lastSeen.milliseconds

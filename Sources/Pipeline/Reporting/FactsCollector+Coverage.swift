@@ -1,7 +1,7 @@
-import Analysis
+import Events
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 /// Accounts for every input byte as parsed, unparsed, skipped or unreadable.
 extension FactsCollector {

@@ -1,4 +1,3 @@
-import Analysis
 import Detectors
 import Outputs
 import Primitives
@@ -56,8 +55,7 @@ extension FactsCollector {
 
   /// A builder that selects everything, and leaves out what only some outputs need.
   private func builder(_ base: Facts, _ rejected: RejectedInput) -> FactsBuilder {
-    let builder = FactsBuilder(
-      clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
+    let builder = FactsBuilder(cluster: analyzer.clusterState, nodeNames: nodeNames, base: base)
     builder.comparesNodes = rejected.allowsComparingNodes
     builder.search = search
     builder.ageLimit = ageLimit

@@ -1,7 +1,6 @@
-import Analysis
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 // What `status` needs to know about its input: anything that was given and not understood may show a listing.
 extension FactsCollector {
@@ -52,9 +51,7 @@ extension FactsCollector {
   private func mayShowListing(_ one: SkippedFile) -> Bool {
     let name = one.file.path.lastComponent.text
     let ending = name.split(separator: ".").last
-    let isOfServer = analyzer.clusterState.servers.contains {
-      nodeNames[Int($0.rawValue)] == one.node
-    }
+    let isOfServer = analyzer.clusterState.servers.contains { nodeNames[$0] == one.node }
     if one.reason == .clientLog || one.file.isNamedClientLog { return true }
     if one.file.isNamedLog { return !isOfServer && !name.split { !$0.isLetter }.contains("gc") }
     return isOfServer && (ending == "txt" || ending == "json") && !one.file.shown.contains("/data/")

@@ -1,13 +1,13 @@
-import Analysis
 import Detectors
+import Events
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 /// Collects a run's nodes, coverage, input problems and analysis results into a final or intermediate report.
 struct FactsCollector {
   let plan: RunOptions
-  let nodeNames: [String]
+  let nodeNames: NodeTable<String>
   let patterns: ExtractionPlan
   let sources: [Source]
   let errors: [InputError]
@@ -76,7 +76,7 @@ struct FactsCollector {
       }
     }
     base.nodes = primary.map(node)
-    base.applications = nodeNames[(primary.count + 1)...].map { InputText($0) }.sorted()
+    base.applications = nodeNames.dropFirst(primary.count + 1).map { InputText($0) }.sorted()
     base.sync = sync()
     base.connections = connections()
     let unmatched = UnmatchedLines(primarySources.map { ($0.run.id, $0.run.node, $0.run.shapes) })
@@ -115,7 +115,7 @@ struct FactsCollector {
     return report
   }
 
-  func name(of node: NodeID) -> InputText { InputText(nodeNames[Int(node.rawValue)]) }
+  func name(of node: NodeID) -> InputText { InputText(nodeNames[node]) }
 
   func instant(_ bound: RunOptions.TimeBound?) -> Instant? {
     analyzer.instant(bound, machineZone: plan.machineZone)
@@ -139,7 +139,7 @@ struct FactsCollector {
         logKinds(of: node), cut
       )
     }
-    let started = Set(servers.filter { analyzer.clusterState.state(of: $0).hasComeUp })
+    let started = Set(servers.filter { analyzer.clusterState.nodes[$0].hasComeUp })
     let findings =
       LogQualityRules.findings(nodes, began: first, ended: last, started: started)
       + formerSkews(from: first, to: last)
@@ -337,7 +337,7 @@ struct FactsCollector {
   private func notEvaluable() -> [Facts.UnevaluatedRule] {
     var made: [Facts.UnevaluatedRule] = []
     for id in servers {
-      let state = analyzer.clusterState.state(of: id)
+      let state = analyzer.clusterState.nodes[id]
       let name = name(of: id)
       let files = sources.filter { $0.run.node == id }.flatMap(\.files)
       if files.contains(where: \.readOptions.isUndated) {

@@ -1,8 +1,9 @@
+import Cluster
 import Detectors
-import Analysis
+import Events
 import Input
-import Primitives
 package import Outputs
+import Primitives
 
 extension PodHistory {
   /// Finds the main error in each console, unless `plan` already has it.

@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Export
 import Input
 package import Primitives
@@ -26,7 +26,7 @@ package final class EventLog {
   private var matcher: TraceMatcher?
   private let plan: ExtractionPlan
   private let write: (EventRow) -> Bool
-  private var nodeNames: [String] = []
+  private var nodeNames = NodeTable<String>()
   private var files: [[DiscoveredFile]] = []
   private var watchers: [EventPatternTracker] = []
   /// Events held back, oldest first, until a `--since` or `--until` relative to the end of the logs can be evaluated.
@@ -82,7 +82,7 @@ package final class EventLog {
   private func isWanted(_ event: Event, zoneMinutes: Int, _ names: SymbolTable) -> Bool {
     guard filter.log == .unknown || filter.log == event.log,
       filter.kinds.isEmpty || filter.kinds.contains(event.kind),
-      filter.nodes.isEmpty || filter.nodes.contains(nodeNames[Int(event.node.rawValue)])
+      filter.nodes.isEmpty || filter.nodes.contains(nodeNames[event.node])
     else { return false }
     let local = event.written.milliseconds + Int64(zoneMinutes) * 60_000
     return window.contains(event.at, local: local)
@@ -98,7 +98,7 @@ package final class EventLog {
       at: event.at.milliseconds, written: event.written.milliseconds, zoneMinutes: zoneMinutes,
       facts: facts)
     row.bound = clock.map { (Int($0.applied - $0.high), Int($0.applied - $0.low)) }
-    row.node = InputText(nodeNames[Int(event.node.rawValue)])
+    row.node = InputText(nodeNames[event.node])
     row.log = event.log.name
     let places = files[Int(event.evidence.source.rawValue)]
     let place = places[Int(event.evidence.file)].place(of: event.evidence.line)

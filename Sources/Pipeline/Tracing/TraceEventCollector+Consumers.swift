@@ -1,7 +1,8 @@
-import Primitives
+import Cluster
 import Detectors
-import Analysis
+import Events
 import Outputs
+import Primitives
 
 extension TraceEventCollector {
   /// Returns rows for the failed calls that concern the subject although their records do not name it.

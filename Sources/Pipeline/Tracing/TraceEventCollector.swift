@@ -1,6 +1,7 @@
-import Analysis
-import Primitives
+import Cluster
+import Events
 import Outputs
+import Primitives
 
 /// Collects the events about one traced subject during a run.
 struct TraceEventCollector: Sendable {
@@ -33,7 +34,9 @@ struct TraceEventCollector: Sendable {
   }
 
   /// Returns one line of `trace` output per event, quoting the event's record.
-  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [TraceRow] {
+  func rows(nodeNames: NodeTable<String>, names: SymbolTable, texts: some EvidenceLoader)
+    -> [TraceRow]
+  {
     // A failed call is also a logged error.
     let calls = Set(events.filter { $0.kind == .callFailed }.map(\.evidence))
     let events = events.filter { $0.kind == .callFailed || !calls.contains($0.evidence) }
@@ -75,7 +78,7 @@ struct TraceEventCollector: Sendable {
 
   private static func mark(_ event: Event) -> TraceRow.RowMarker {
     switch event.kind {
-    case .register, .deregister, .update: event.status >= 400 ? .trouble : .operation
+    case .register, .deregister, .update: event.wasAccepted ? .operation : .trouble
     case .clientChange, .datumAdded, .datumEnabled, .listed: .shown
     case .datumDisabled: .hidden
     case .clientRemove, .clientDisconnect, .datumRemoved, .unlisted, .autoDelete: .gone

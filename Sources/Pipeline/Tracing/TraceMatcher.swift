@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 
 /// Decides which events concern a traced subject.
@@ -18,7 +19,7 @@ struct TraceMatcher: Sendable {
 
   mutating func findApplications(in analyzer: Analyzer) {
     applications = analyzer.clusterState.applications.filter {
-      analyzer.nodeNames[Int($0.rawValue)] == subject.text
+      analyzer.nodeNames[$0] == subject.text
     }
   }
 

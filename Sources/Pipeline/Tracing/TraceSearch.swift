@@ -1,7 +1,8 @@
-import Analysis
+import Cluster
+import Events
 import Input
-import Primitives
 import Outputs
+import Primitives
 
 /// Searches all records for lines about the traced subject that produced no event: routine lines and unmatched ones.
 ///
@@ -116,10 +117,12 @@ struct TraceSearch {
 
 extension TraceRow {
   /// Creates a row that quotes a record; `record` is nil if it can no longer be read.
-  init(_ line: Citation, _ record: [UInt8]?, nodeNames: [String], texts: some EvidenceLoader) {
+  init(
+    _ line: Citation, _ record: [UInt8]?, nodeNames: NodeTable<String>, texts: some EvidenceLoader
+  ) {
     self.init()
     at = line.at.milliseconds
-    node = InputText(nodeNames[Int(line.node.rawValue)])
+    node = InputText(nodeNames[line.node])
     log = InputText(line.log.name)
     setText(record ?? [])
     evidence = "\(texts.file(line.ref)):\(texts.line(line.ref))"

@@ -1,6 +1,7 @@
-import Analysis
-import Primitives
+import Cluster
+import Events
 import Outputs
+import Primitives
 
 /// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group, a client id or an application.
 package struct TraceSubject: Sendable {

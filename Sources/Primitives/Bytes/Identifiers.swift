@@ -1,7 +1,7 @@
 /// Identifies a Nacos server whose logs are read.
 ///
 /// Ids are consecutive from 1, and 0 means no node.
-public struct NodeID: IntegerKey, Comparable, Sendable, BitwiseCopyable {
+public struct NodeID: IntegerKey, Strideable, Sendable, BitwiseCopyable {
   /// The numeric value of the id.
   public var rawValue: UInt16
   /// Creates an id from its numeric value.
@@ -14,6 +14,12 @@ public struct NodeID: IntegerKey, Comparable, Sendable, BitwiseCopyable {
   public var isNone: Bool { rawValue == 0 }
   /// Orders by number, which matches the order of the node names.
   public static func < (a: NodeID, b: NodeID) -> Bool { a.rawValue < b.rawValue }
+  /// Whether both ids refer to the same node.
+  public static func == (a: NodeID, b: NodeID) -> Bool { a.rawValue == b.rawValue }
+  /// The id that comes `count` places later.
+  public func advanced(by count: Int) -> NodeID { NodeID(UInt16(Int(rawValue) + count)) }
+  /// The number of places by which `other` comes later.
+  public func distance(to other: NodeID) -> Int { Int(other.rawValue) - Int(rawValue) }
 }
 
 /// One log stream of one node: a rotated set of files read as one.

@@ -41,8 +41,10 @@ package enum TextColumns {
   }
 
   /// Wraps a text into indented lines of at most `width` cells, breaking at spaces and between wide characters.
+  ///
+  /// If given, `first` replaces the indent of the first line.
   package static func wrapped(
-    _ text: String, indent: Int, width lineWidth: Int = TextColumns.lineWidth
+    _ text: String, first: String? = nil, indent: Int, width lineWidth: Int = TextColumns.lineWidth
   ) -> [String] {
     // Blanks and wide characters are words of their own.
     var words: [String] = []
@@ -71,7 +73,8 @@ package enum TextColumns {
       }
     }
     if cells == 0, lines.count > 1 { lines.removeLast() }
-    return lines.map { String(repeating: " ", count: indent) + $0.trimmingEnd }
+    let blanks = String(repeating: " ", count: indent)
+    return lines.indices.map { ($0 == 0 ? first ?? blanks : blanks) + lines[$0].trimmingEnd }
   }
 
   private static func cells(_ scalar: Unicode.Scalar) -> Int {

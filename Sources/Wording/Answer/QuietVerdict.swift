@@ -31,5 +31,4 @@ struct QuietVerdict: SectionBuilder {
     case .tooFewLines: unknown(words(WordingScope.tooFew))
     }
   }
-
 }

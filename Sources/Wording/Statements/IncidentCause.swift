@@ -149,7 +149,6 @@ struct IncidentCause: IncidentPart {
       }
       return item
     }
-
   }
 
   private func mechanism(of harm: Harm) -> Item? {

@@ -74,7 +74,7 @@ extension IncidentSummaryBuilder {
       return [open.flatMap(step) ?? ofFinding ?? task.flatMap(step)]
     default:
       if let step = task.flatMap(step) { return [step] }
-      if hasTotals, let step = firstSentence(of: incident.preventions.first) { return [step] }
+      if isWidespread, let step = firstSentence(of: incident.preventions.first) { return [step] }
       return [ofFinding]
     }
   }
@@ -133,7 +133,7 @@ extension IncidentSummaryBuilder {
     default:
       // Among totals, "the instance" of the advice would refer to nothing.
       let step = firstSentence(of: issue.advice.first)
-      guard hasTotals, issue.subject.isNamed else { return step }
+      guard isWidespread, issue.subject.isNamed else { return step }
       return step.map { say(.stepFor(step: $0, what: what)) }
     }
   }

@@ -25,9 +25,9 @@ extension IncidentSummaryBuilder {
       if main.kind == .majorityLost, other.kind == .down { return false }
       return other.kind != main.kind && !named.contains { $0.id == other.id }
     }
-    if hasTotals, let other, other.isOver { draft.add(.detail, also(other)) }
+    if isWidespread, let other, other.isOver { draft.add(.detail, also(other)) }
     // While it lasts, the task says what it breaks.
-    if hasTotals, incident.isOver, let broken = incident.malfunction {
+    if isWidespread, incident.isOver, let broken = incident.malfunction {
       draft.add(.detail, wording.localized(broken.title), topic: .item(broken.id))
     }
     draft.statements += effects
@@ -68,7 +68,7 @@ extension IncidentSummaryBuilder {
     draft.add(.cause, main.kind == .unidentified ? what : cause(what, certainty))
     let isHurt = hasEffects || incident.mainCalls != nil || incident.drops.count > 0
     if !isHurt, leftNoTrace(main) { draft.add(.harm, say(.noHarm)) }
-    guard !hasTotals else { return draft }
+    guard !isWidespread else { return draft }
     draft.add(.detail, restartTimes)
     // The text of a cut only restates its title.
     let isPlainCut = [.cutOff, .link].contains(main.kind) && main.candidates.isEmpty
@@ -175,7 +175,7 @@ extension IncidentSummaryBuilder {
   private var firstOpenRequest: Facts.UnresolvedIssue? {
     let requests = incident.unresolvedIssues.lazy.filter { $0.operation != nil }
     // The lines on the harm count these instances, and the tasks name them.
-    return hasTotals ? nil : requests.first
+    return isWidespread ? nil : requests.first
   }
 
   /// The failed requests that `leftOnline` states.
@@ -205,7 +205,7 @@ extension IncidentSummaryBuilder {
       return (Statement(issue.isUnnamed ? .state : .harm, text), issue.id)
     }
     let lost = incident.findings.borrowed.first { $0.matches(.offlineRecordExpired) }
-    guard let lost, !hasTotals else { return nil }
+    guard let lost, !isWidespread else { return nil }
     let text = wording.dated(wording.localized(lost.title), lost.interval, isOver: !lost.isOngoing)
     return (Statement(.harm, text), lost.id)
   }

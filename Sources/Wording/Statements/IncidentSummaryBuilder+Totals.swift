@@ -6,9 +6,9 @@ extension IncidentSummaryBuilder {
   private static let lateRecoveryMs = OwnDuration.seconds(10)
 
   /// Answers of the members show a moment, and so no durations.
-  var hasTotals: Bool { incident.harm.isWidespread && facts.input.hasRecords }
+  var isWidespread: Bool { incident.harm.isWidespread && facts.input.hasRecords }
 
-  func totals() -> Draft {
+  func summaryOfAllInstances() -> Draft {
     var draft = incident.mainProblem.map(nodeProblem) ?? totalsWithoutProblem()
     draft.add(.state, endOfHarm)
     // The wrong listings account for their operations and findings.
@@ -19,7 +19,7 @@ extension IncidentSummaryBuilder {
 
   /// The cause from the story of the main instance, and the totals in place of the rest of it.
   private func totalsWithoutProblem() -> Draft {
-    var draft = story()
+    var draft = summaryOfMainEvent()
     if incident.kind == .other, incident.mainFinding?.matches(.wrongListing) == true {
       draft.title = words(WordingHarm.title)
     }

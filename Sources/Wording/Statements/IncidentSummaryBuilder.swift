@@ -23,10 +23,10 @@ struct IncidentSummaryBuilder: WordingClient {
   var similarWording: SimilarFindingsWording { SimilarFindingsWording(wording) }
   var statementBuilder: StatementBuilder { StatementBuilder(wording) }
 
-  func draft() -> Draft { hasTotals ? totals() : story() }
+  func draft() -> Draft { isWidespread ? summaryOfAllInstances() : summaryOfMainEvent() }
 
   /// The summary by way of the main operation or finding.
-  func story() -> Draft {
+  func summaryOfMainEvent() -> Draft {
     if incident.drops.ongoing.isEmpty, let draft = laggedOperation() { return draft }
     let draft: Draft? =
       switch incident.kind {
@@ -45,7 +45,7 @@ struct IncidentSummaryBuilder: WordingClient {
   func title(_ draft: Draft) -> RichText {
     let differences = incident.titleOfDifferences.map(wording.localized)
     guard let cause = incident.mainProblem.map(title(ofProblem:)) ?? differences else {
-      return hasTotals ? words(incident.withHarm(draft.title)) : draft.title
+      return isWidespread ? words(incident.withHarm(draft.title)) : draft.title
     }
     let isCounted = incident.hurtInstances.count > 1 || draft.title == cause
     return isCounted ? words(incident.withHarm(cause)) : cause + words.semicolon + draft.title

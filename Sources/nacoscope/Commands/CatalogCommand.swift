@@ -1,6 +1,6 @@
-import Analysis
 import Arguments
 import Console
+import Events
 import Outputs
 import Primitives
 
@@ -39,8 +39,8 @@ struct CatalogCommand {
     guard let width, table.contains(where: { TextColumns.width($0) > width }) else { return table }
     return entries.flatMap { entry in
       let title = entry.id + language.pick(RuleListingWords.severities(names: entry.group))
-      return CatalogEntry.lines(title, after: "", width: width, hanging: 6)
-        + CatalogEntry.lines(language.pick(entry.says), after: "    ", width: width)
+      return TextColumns.wrapped(title, first: "", indent: 6, width: width)
+        + TextColumns.wrapped(language.pick(entry.says), indent: 4, width: width)
     }
   }
 
@@ -107,17 +107,9 @@ enum PatternsCommand {
 }
 
 extension CatalogEntry {
-  /// Wraps a text that begins after `mark`; its other lines are indented as far, plus `hanging`.
-  static func lines(_ text: String, after mark: String, width: Int, hanging: Int = 0) -> [String] {
-    let indent = mark.count + hanging
-    var lines = TextColumns.wrapped(text, indent: indent, width: width)
-    lines[0] = mark + lines[0].dropFirst(indent)
-    return lines
-  }
-
   /// A paragraph of `show`, which fits the usual terminal.
   static func paragraph(_ text: String, after mark: String) -> String {
-    lines(text, after: mark, width: 80).map { $0 + "\n" }.joined()
+    TextColumns.wrapped(text, first: mark, indent: mark.count, width: 80).map { $0 + "\n" }.joined()
   }
 
   /// Creates the entry of a pattern for `patterns list` and `patterns show`.

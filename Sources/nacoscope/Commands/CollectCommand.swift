@@ -1,4 +1,3 @@
-import Analysis
 import Arguments
 import Console
 import Input

@@ -1,6 +1,6 @@
-import Analysis
 import Arguments
 import Console
+import Events
 import Glibc
 import Input
 import Pipeline

@@ -1,7 +1,7 @@
-import Analysis
 import Arguments
 import Console
 import Detectors
+import Events
 import Input
 import Primitives
 import Remote

@@ -1,7 +1,7 @@
-import Analysis
+import Cluster
 import Detectors
-import Primitives
 import Outputs
+import Primitives
 
 /// The entries of `rules` for the names in brackets that are no rules: node problems, tasks, alerts and certainties.
 enum KindCatalogEntries {

@@ -1,4 +1,3 @@
-import Analysis
 import Detectors
 import Outputs
 import Primitives

@@ -1,6 +1,6 @@
-import Analysis
 import Arguments
 import Console
+import Events
 import NacosAPI
 import Outputs
 import Primitives
@@ -22,9 +22,7 @@ extension Options {
     }
     guard let first = entries.first else {
       for option in ["namespace", "only-namespace", "member", "exclude-member", "interval"]
-      where !parsed.all(option).isEmpty {
-        throw UsageError(RunWords.needsAddress(option: option))
-      }
+      where !parsed.all(option).isEmpty { throw UsageError(RunWords.needsAddress(option: option)) }
       return
     }
     if ["trace", "events"].contains(parsed.command.name) {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -83,7 +84,8 @@ struct HeartbeatQueryTests {
     scene.clocks[2] = ClockOffsetBounds(low: 3_995, high: 4_005, applied: 4_000, pairs: 50)
     let clusterState = scene.play(to: 30)
     var seen: [(NodeID, Double)] = []
-    clusterState.eachBeat(of: instance, from: Scenario.at(19), to: Scenario.at(21)) { node, _, at in
+    clusterState.heartbeats.eachBeat(of: instance, from: Scenario.at(19), to: Scenario.at(21)) {
+      node, _, at in
       seen.append((node, Scenario.seconds(at)))
     }
     #expect(seen.map(\.0) == [NodeID(1), NodeID(2)])

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -20,7 +21,7 @@ struct MemberHistoryTests {
   }
 
   private func counts(_ state: ClusterState, at times: [Double]) -> [Int] {
-    times.map { state.memberCount(at: Scenario.at($0)) }
+    times.map { state.membership.memberCount(at: Scenario.at($0)) }
   }
 
   @Test("Nodes that leave keep their old lists, which do not count")
@@ -31,11 +32,12 @@ struct MemberHistoryTests {
     let state = scene.play()
     #expect(counts(state, at: [0, 99, 150, 250]) == [5, 5, 4, 3])
     #expect(
-      state.servers.filter { state.wasMember($0, at: Scenario.at(150)) }.map(\.rawValue) == [
-        1, 2, 3, 4,
-      ])
-    #expect(state.departure(of: NodeID(4)) == Scenario.at(200))
-    #expect(state.departure(of: NodeID(1)) == nil)
+      state.servers.filter { state.membership.wasMember($0, at: Scenario.at(150)) }.map(\.rawValue)
+        == [
+          1, 2, 3, 4,
+        ])
+    #expect(state.membership.departure(of: NodeID(4)) == Scenario.at(200))
+    #expect(state.membership.departure(of: NodeID(1)) == nil)
     #expect(state.membership.largestList == scene.addresses(1, 2, 3))
   }
 
@@ -54,8 +56,8 @@ struct MemberHistoryTests {
     configure(&scene, [1, 2, 3], [1, 2, 3, 4], at: 100)
     let state = scene.play()
     #expect(counts(state, at: [0, 60, 110]) == [3, 3, 4])
-    #expect(!state.wasMember(NodeID(4), at: Scenario.at(60)))
-    #expect(state.wasMember(NodeID(4), at: Scenario.at(110)))
+    #expect(!state.membership.wasMember(NodeID(4), at: Scenario.at(60)))
+    #expect(state.membership.wasMember(NodeID(4), at: Scenario.at(110)))
   }
 
   @Test("Neither an unhealthy member, one wrong list nor a stop changes the members")
@@ -75,12 +77,13 @@ struct MemberHistoryTests {
     configure(&scene, [1, 2, 3], [1, 2, 3], at: 100)
     let state = scene.play()
     #expect(counts(state, at: [0, 50, 110]) == [5, 5, 3])
-    #expect([50, 110].map { state.unreadMemberCount(at: Scenario.at($0)) } == [2, 0])
+    #expect([50, 110].map { state.coverage.unreadMemberCount(at: Scenario.at($0)) } == [2, 0])
   }
 
   @Test("Without any list the members are the nodes that were read")
   func unknown() {
     let state = cluster(nodes: 2, members: 0).play()
-    #expect(counts(state, at: [0]) == [2] && state.wasMember(NodeID(2), at: Scenario.at(0)))
+    #expect(
+      counts(state, at: [0]) == [2] && state.membership.wasMember(NodeID(2), at: Scenario.at(0)))
   }
 }

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -44,7 +45,7 @@ struct ObservationTests {
     }
     let cluster = scene.play(to: 130)
     let states = [direction(1, 2), direction(2, 1), direction(1, 3), direction(3, 1)].map {
-      cluster.distroState($0, in: Scenario.at(50)...Scenario.at(110))
+      cluster.links.distroState($0, in: Scenario.at(50)...Scenario.at(110))
     }
     #expect(states == [.fails, .works, .worksSometimes, .unknown])
   }
@@ -58,9 +59,9 @@ struct ObservationTests {
       scene.sent(2, to: 1, ok: true, at: second + 2)
     }
     let (cluster, period) = (scene.play(to: 130), Scenario.at(50)...Scenario.at(110))
-    #expect(cluster.distroState(direction(1, 2), in: period) == .unknown)
-    #expect(cluster.distroState(direction(2, 1), in: period) == .works)
-    #expect(cluster.failingDirections(in: period).isEmpty)
+    #expect(cluster.links.distroState(direction(1, 2), in: period) == .unknown)
+    #expect(cluster.links.distroState(direction(2, 1), in: period) == .works)
+    #expect(cluster.links.failingDirections(in: period).isEmpty)
   }
 
   @Test("lost directions divide any number of nodes into groups", arguments: [3, 4, 5, 7])

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Testing
 
 @Suite("The owner of a tag is the one Nacos computes")

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Testing
 
 @Suite("Timers depend on the version and on the number of members")

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -14,7 +15,7 @@ struct EffectTests {
   ) throws -> [Delivery] {
     let clusterState = scene.play(to: end)
     try #require(clusterState.operations.all.count > number)
-    return clusterState.deliveries(of: clusterState.operations[number])
+    return clusterState.deliveries.all(of: clusterState.operations[number])
   }
 
   private static func words(_ deliveries: [Delivery]) -> [String] {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -26,7 +27,7 @@ struct KnownServiceWriteTests {
     let one = try #require(clusterState.operations.all.first)
     #expect(one.kind == .write && one.service == scene.serviceID("orders"))
     #expect(one.candidates.count == 5)
-    let deliveries = clusterState.deliveries(of: one)
+    let deliveries = clusterState.deliveries.all(of: one)
     #expect(deliveries.map(\.state) == [.applied, .applied, .applied])
     for (effect, seconds) in zip(deliveries, [30.8, 31.0, 31.2]) {
       #expect(effect.from ?? Scenario.at(99) <= Scenario.at(seconds))
@@ -70,7 +71,8 @@ struct KnownServiceWriteTests {
     let one = try #require(clusterState.operations.all.first)
     #expect(one.kind == .write && one.service == scene.serviceID("orders"))
     #expect(
-      clusterState.deliveries(of: one).map(\.state) == Array(repeating: .notEvaluable, count: 3))
+      clusterState.deliveries.all(of: one).map(\.state) == Array(repeating: .notEvaluable, count: 3)
+    )
   }
 
   @Test("A list that two writes could have changed is attributed to neither")
@@ -81,7 +83,7 @@ struct KnownServiceWriteTests {
     scene.pushAll("orders", 4, of: 5, at: 31)
     let clusterState = scene.play(to: 120)
     let states = clusterState.operations.all.flatMap {
-      clusterState.deliveries(of: $0).map(\.state)
+      clusterState.deliveries.all(of: $0).map(\.state)
     }
     #expect(states == Array(repeating: .notEvaluable, count: 6))
   }
@@ -95,7 +97,7 @@ struct KnownServiceWriteTests {
     scene.pushAll("orders", 3, of: 5, at: 32.4)
     let clusterState = scene.play(to: 120)
     let states = clusterState.operations.all.flatMap {
-      clusterState.deliveries(of: $0).map(\.state)
+      clusterState.deliveries.all(of: $0).map(\.state)
     }
     #expect(states == Array(repeating: .applied, count: 6))
   }
@@ -107,7 +109,8 @@ struct KnownServiceWriteTests {
     scene.pushAll("orders", 5, of: 5, at: 31)
     let clusterState = scene.play(to: 120)
     let one = try #require(clusterState.operations.all.first)
-    #expect(clusterState.deliveries(of: one).map(\.state) == [.unchanged, .unchanged, .unchanged])
+    #expect(
+      clusterState.deliveries.all(of: one).map(\.state) == [.unchanged, .unchanged, .unchanged])
   }
 
   @Test("Two simultaneous permission checks leave the service unknown")

@@ -1,7 +1,8 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Cluster
+@testable import Events
 
 @Suite("The first clients of a service")
 struct LeadingClientsTests {

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -237,7 +238,7 @@ struct OperationTests {
     #expect(one.closedBy == .online)
     #expect(one.closedAt == Scenario.at(30) - 5)
     #expect(clusterState.operations[3].closedAt == nil)
-    #expect(clusterState.windowEnd(one) == Scenario.at(30) - 5)
+    #expect(clusterState.requests.windowEnd(one) == Scenario.at(30) - 5)
   }
 
   @Test("An operation stays open for ten minutes unless another one follows")
@@ -246,7 +247,8 @@ struct OperationTests {
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 0)
     let open = scene.play(to: 605)
     #expect(
-      open.windowEnd(open.operations[0]) == (open.operations[0].span?.to ?? .distantPast) + 600_000)
+      open.requests.windowEnd(open.operations[0]) == (open.operations[0].span?.to ?? .distantPast)
+        + 600_000)
     #expect(open.operations.of(scene.service("orders")).count == 1)
     #expect(scene.play(to: 900).operations.of(scene.service("orders")).isEmpty)
   }

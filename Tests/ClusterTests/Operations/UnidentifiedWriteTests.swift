@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -35,7 +36,7 @@ struct UnidentifiedWriteTests {
     #expect(one.instance == scene.instance("orders", Self.own))
     #expect(one.evidence.count == 4)
     #expect(clusterState.operations.hidden.isEmpty)
-    #expect(clusterState.deliveries(of: one).map(\.state) == [.applied, .applied, .applied])
+    #expect(clusterState.deliveries.all(of: one).map(\.state) == [.applied, .applied, .applied])
   }
 
   @Test("A list that grows identifies an online")

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Cluster
 
 @Suite("Clients are counted by visibility")
 struct ClientVisibilityMapTests {

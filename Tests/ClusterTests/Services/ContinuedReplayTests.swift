@@ -2,7 +2,8 @@ import Primitives
 import Scenarios
 import Testing
 
-@testable import Analysis
+@testable import Cluster
+@testable import Events
 
 @Suite("A continued replay gives the result of a new one")
 struct ContinuedReplayTests {
@@ -64,7 +65,7 @@ struct ContinuedReplayTests {
       let service = scene.service("orders")
       var random = Random(state: seed)
       func check(_ cluster: ClusterState) {
-        guard let continued = cluster.replays(service).first else { return }
+        guard let continued = cluster.services.replays(service).first else { return }
         let new = ServiceReplay(
           cluster.views.views[0], operations: cluster.operations.switches(of: service),
           cluster.names)
@@ -93,10 +94,10 @@ struct ContinuedReplayTests {
     let (service, left) = (scene.service("orders"), scene.client(clients[0]))
     weak var earlier: ServiceReplay?
     let cluster = scene.play(second: {
-      if $0 == Scenario.at(115) { earlier = $1.replays(service).first }
+      if $0 == Scenario.at(115) { earlier = $1.services.replays(service).first }
     })
     #expect(earlier != nil)
-    let continued = try #require(cluster.replays(service).first)
+    let continued = try #require(cluster.services.replays(service).first)
     let new = ServiceReplay(cluster.views.views[0], operations: [], cluster.names)
     new.extend(to: cluster.views.observations(of: 0), cluster.names)
     #expect(continued === earlier && continued.base.clients[left] == .shown)
@@ -110,7 +111,7 @@ struct ContinuedReplayTests {
     var held: [(replay: ServiceReplay, summary: [[AnyHashable]])] = []
     _ = scene.play(observe: { event, cluster in
       guard event.kind == .push else { return }
-      held += cluster.replays(service).map { ($0, Self.summary($0)) }
+      held += cluster.services.replays(service).map { ($0, Self.summary($0)) }
     })
     #expect(held.count > 20)
     #expect(held.allSatisfy { Self.summary($0.replay) == $0.summary })

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Scenarios
 import Testing
 
@@ -29,8 +30,8 @@ struct PartialListTests {
     scene.put(1, "orders", Self.a, enabled: false, at: 60.3)
     scene.put(1, "orders", Self.a, enabled: true, at: 120.3)
     let clusterState = scene.play(to: 130)
-    #expect(clusterState.replays(scene.service("orders"))[0].unexplained.isEmpty)
-    let deliveries = clusterState.operations.all.map { clusterState.deliveries(of: $0)[0] }
+    #expect(clusterState.services.replays(scene.service("orders"))[0].unexplained.isEmpty)
+    let deliveries = clusterState.operations.all.map { clusterState.deliveries.all(of: $0)[0] }
     #expect(deliveries.map(\.state) == [.applied, .applied])
     #expect(deliveries.allSatisfy { ($0.delayHigh ?? 0) < 3_000 })
   }
@@ -38,7 +39,7 @@ struct PartialListTests {
   @Test("Pushes of one change to all subscribers form one list that cites the first line")
   func once() {
     var scene = scene([(1.6, [1, 1, 1]), (60.9, [1, 1])])
-    let lists = scene.play(to: 62).replays(scene.service("orders"))[0].lists
+    let lists = scene.play(to: 62).services.replays(scene.service("orders"))[0].lists
     #expect(lists.map { $0.event.at } == [scene.events[2].at, scene.events[5].at])
   }
 
@@ -50,6 +51,7 @@ struct PartialListTests {
     scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
     let clusterState = scene.play(to: 100)
     #expect(
-      clusterState.lastDelivered(of: scene.service("orders"), on: clusterState.servers[0]) == 1)
+      clusterState.services.lastDelivered(of: scene.service("orders"), on: clusterState.servers[0])
+        == 1)
   }
 }

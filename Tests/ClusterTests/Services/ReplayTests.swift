@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -309,7 +310,7 @@ struct ReplayTests {
     scene.withdraw("orders", Self.clientA, owner: 1, at: 20, list: 1)
     scene.delete(1, "orders", Self.a, by: .curl("10.0.9.8"), at: 60)
     let clusterState = scene.play()
-    let replay = try #require(clusterState.replays(scene.service("orders")).first)
+    let replay = try #require(clusterState.services.replays(scene.service("orders")).first)
     let operation = clusterState.operations[0]
     #expect(replay.held(operation, at: Scenario.at(10), clusterState.names))
     #expect(!replay.held(operation, at: Scenario.at(30), clusterState.names))
@@ -332,7 +333,7 @@ struct ReplayTests {
     #expect(operation.isAbout(connection, clusterState.names))
     #expect(operation.isAbout(same, clusterState.names))
     #expect(!operation.isAbout(other, clusterState.names))
-    let replay = try #require(clusterState.replays(scene.service("orders")).first)
+    let replay = try #require(clusterState.services.replays(scene.service("orders")).first)
     #expect(replay.heldByConnection(operation, at: Scenario.at(30), clusterState.names))
   }
 }

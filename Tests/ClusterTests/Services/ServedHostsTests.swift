@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Cluster
 
 @Suite("The provider hosts that servers logged")
 struct ServedHostsTests {

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Cluster
 
 @Suite("The services that each client publishes on a node")
 struct ServicesByClientTests {

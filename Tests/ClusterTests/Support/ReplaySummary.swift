@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 
@@ -8,7 +9,7 @@ extension Scenario {
     var copy = self
     let id = copy.service(service)
     let clusterState = copy.play(to: end)
-    let mine = clusterState.replays(id).first {
+    let mine = clusterState.services.replays(id).first {
       $0.node.rawValue == node
     }
     var views = ServiceViews(nodeCount: clusterState.nodeCount)

@@ -1,4 +1,7 @@
-@testable import Analysis
+import Events
+import Primitives
+
+@testable import Cluster
 
 /// Row counts of the cluster state's tables that grow with events.
 struct TableSizes {
@@ -12,6 +15,21 @@ struct TableSizes {
   var operations: Int
   /// Heartbeats kept by all sources.
   var beats: Int
+}
+
+extension ServiceViews {
+  var observationCount: Int {
+    var count = held.reduce(0) { $0 + $1.count }
+    for part in rows { count += part.indices.count { !part[$0].isFolded } }
+    return count
+  }
+}
+
+extension OperationStore {
+  /// Number of operations that may still be queried, joined or identified.
+  fileprivate var indexedCount: Int {
+    byService.reduce(hidden.count + unjoined.count + unnamed.count) { $0 + $1.count }
+  }
 }
 
 extension ClusterState {

@@ -1,5 +1,6 @@
+import Cluster
 import Detectors
-import Analysis
+import Events
 import Primitives
 import Scenarios
 import Testing

@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -67,7 +68,7 @@ struct IdentificationTests {
       for second in stride(from: 1.0, to: 300, by: 3) { scene.check(node, at: second) }
     }
     let state = scene.judged(to: 300).clusterState
-    #expect(state.mayBeProxy(scene.names.name("10.4.0.1")) == !logsConnections)
-    #expect(!state.mayBeProxy(scene.names.name("10.4.0.2")))
+    #expect(state.clients.mayBeProxy(scene.names.name("10.4.0.1")) == !logsConnections)
+    #expect(!state.clients.mayBeProxy(scene.names.name("10.4.0.2")))
   }
 }

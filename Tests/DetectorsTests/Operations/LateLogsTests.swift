@@ -1,5 +1,6 @@
-import Analysis
+import Cluster
 import Detectors
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -388,7 +389,7 @@ struct LateLogsTests {
     cluster.scene.life(1, .nodeStarting, at: 30)
     cluster.scene.life(1, .nodeStarted, at: 50)
     let state = cluster.scene.judged(to: 100).clusterState
-    #expect(state.restarts(of: NodeID(1)).count == 1)
+    #expect(state.nodes[NodeID(1)].restarts.count == 1)
     for node in state.servers { #expect(state.runsNormally(node, at: Scenario.at(-85))) }
   }
 }

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 import Primitives
 import Scenarios
 import Testing

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Primitives
 import Scenarios
 import Testing
@@ -97,7 +98,7 @@ struct ShortPathTests {
         full.advance(to: $0, $1)
       })
       for operation in short.pending(cluster).map(\.operation) {
-        if cluster.routineDeliveries(of: operation) == nil {
+        if cluster.deliveries.routine(of: operation) == nil {
           otherCount += 1
         } else {
           routineKinds[operation.kind, default: 0] += 1

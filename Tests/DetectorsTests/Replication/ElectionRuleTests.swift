@@ -1,5 +1,4 @@
 import Diagnosis
-import Analysis
 import Primitives
 import Scenarios
 import Testing

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite struct RepeatedLinesTests {
   @Test("Pushes of one change are matched once, and give the same events")

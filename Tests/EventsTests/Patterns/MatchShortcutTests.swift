@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Analysis
+@testable import Events
 @testable import Primitives
 
 @Suite("Shortcuts for error storms do not change what matches")

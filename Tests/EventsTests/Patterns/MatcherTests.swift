@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("A message is tried only against patterns whose literals it contains")
 struct MatcherTests {

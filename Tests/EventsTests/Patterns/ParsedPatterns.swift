@@ -1,5 +1,5 @@
-import Analysis
 import EmbeddedPatterns
+import Events
 
 /// The built-in patterns with their samples, parsed once because that takes seconds in a debug build.
 enum ParsedPatterns {

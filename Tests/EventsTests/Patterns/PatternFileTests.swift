@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Pattern file errors give the location, the problem and the closest valid name")
 struct PatternFileTests {

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Pattern order, aliases and overrides")
 struct PatternLinkerTests {

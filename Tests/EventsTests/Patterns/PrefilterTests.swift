@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Prefilters and caches do not change what matches")
 struct PrefilterTests {

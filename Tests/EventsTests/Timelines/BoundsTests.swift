@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Clock bounds from votes")
 struct BoundsTests {

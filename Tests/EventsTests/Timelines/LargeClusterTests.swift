@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("The cost per pair of nodes is independent of the cluster size")
 struct LargeClusterTests {

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Addresses are tied to nodes by evidence")
 struct NodeAddressMapTests {

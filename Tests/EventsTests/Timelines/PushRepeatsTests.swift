@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Repeated pushes are skipped")
 struct PushRepeatsTests {

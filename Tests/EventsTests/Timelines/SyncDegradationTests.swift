@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Slow and failed sends form periods per link")
 struct SyncDegradationTests {

@@ -1,6 +1,6 @@
 import Primitives
 
-@testable import Analysis
+@testable import Events
 
 /// A deterministic random number generator (SplitMix64).
 struct Random {

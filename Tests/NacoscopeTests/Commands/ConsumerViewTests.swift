@@ -1,4 +1,3 @@
-import Analysis
 import Export
 import Foundation
 import Input

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Detectors
 import Foundation
 import Primitives

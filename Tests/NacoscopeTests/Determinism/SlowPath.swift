@@ -1,7 +1,7 @@
-import Primitives
 import Outputs
+import Primitives
 
-@testable import Analysis
+@testable import Events
 @testable import Pipeline
 
 /// An unoptimised reference analysis whose results the optimised one must match.

@@ -1,9 +1,8 @@
-import Analysis
 import Foundation
 import Input
+import Outputs
 import Pipeline
 import Primitives
-import Outputs
 import Testing
 
 @Suite("A step of a clock is corrected and reported once")

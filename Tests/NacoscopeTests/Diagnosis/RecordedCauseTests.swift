@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Detectors
 import Primitives
 import Testing

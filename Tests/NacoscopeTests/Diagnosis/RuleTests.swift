@@ -1,8 +1,8 @@
-import Analysis
-import Primitives
+import Cluster
 import Detectors
 import Foundation
 import Outputs
+import Primitives
 import Testing
 
 @Suite("Every rule fires on its fixture and stays quiet on its look-alike")

@@ -1,8 +1,7 @@
-import Analysis
 import Foundation
 import Input
-import Pipeline
 import Outputs
+import Pipeline
 import Testing
 
 @Suite("follow analyses logs in which no line shows the time zone")

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 import Foundation
 import Outputs
 import TestSupport

@@ -1,6 +1,6 @@
-import Analysis; import Primitives
 import Detectors
 import Foundation
+import Primitives
 import Testing
 
 @testable import Outputs

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 import Outputs
 import Primitives
 import Testing

@@ -1,8 +1,7 @@
-import Analysis
 import Detectors
 import Foundation
-import Primitives
 import Outputs
+import Primitives
 import Testing
 
 @Suite("Reports are easy to read for an on-call engineer")

@@ -1,4 +1,4 @@
-import Analysis
+import Cluster
 
 /// A fault that the recorder caused in a cluster.
 struct InjectedFault {

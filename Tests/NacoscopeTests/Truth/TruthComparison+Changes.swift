@@ -1,7 +1,7 @@
-import Primitives
-import Analysis
+import Cluster
 import Detectors
 import Outputs
+import Primitives
 
 // The checks of requests and of what became of them.
 extension TruthComparison {

@@ -1,7 +1,7 @@
-import Analysis
-import Primitives
+import Cluster
 import Detectors
 import Outputs
+import Primitives
 
 /// Compares a report with the truth in one respect.
 struct TruthComparison {

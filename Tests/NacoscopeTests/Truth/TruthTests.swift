@@ -1,7 +1,6 @@
 import Detectors
-import Primitives
-import Analysis
 import Outputs
+import Primitives
 import Testing
 
 @testable import Diagnosis

@@ -1,9 +1,10 @@
 import JSON
 import Primitives
 
-@testable import Analysis
+@testable import Cluster
 @testable import Detectors
 @testable import Diagnosis
+@testable import Events
 @testable import Outputs
 
 /// Reports made by hand from what servers of 2.3.2 logged: a deregistration on node1 that a

@@ -1,4 +1,5 @@
-package import Analysis
+package import Cluster
+package import Events
 package import Primitives
 
 extension Scenario {
@@ -52,7 +53,7 @@ extension Scenario {
     let clusterState = ClusterState(nodeCount: nodeCount, nodeNames: nodeNames(), names: names)
     for _ in 0..<applicationCount { _ = clusterState.addApplication() }
     for node in clusterState.servers {
-      clusterState.setClock(node, clocks[Int(node.rawValue)])
+      clusterState.clocks.setClock(node, clocks[Int(node.rawValue)])
       clusterState.routines.append(HeartbeatTable(source: SourceID(node.rawValue), node: node))
       if !members.isEmpty { clusterState.membership.seed(node, members: members) }
       if let minutes = zones[Int(node.rawValue)] {

@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Primitives
 
 /// The sender of an HTTP request.

@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Primitives
 
 /// Synthetic events of one cluster, added in any order and replayed in time order.

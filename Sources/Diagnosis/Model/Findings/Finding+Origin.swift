@@ -1,5 +1,6 @@
-package import Analysis
+package import Cluster
 package import Detectors
+package import Events
 package import Primitives
 
 extension Facts.Finding {

@@ -1,5 +1,5 @@
-package import Analysis
 package import Detectors
+package import Events
 
 /// A bug of Nacos whose mechanism the logs show.
 package struct KnownBug: Sendable, Hashable {

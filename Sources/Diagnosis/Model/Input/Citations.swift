@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Events
 package import Primitives
 
 extension Facts {
@@ -12,7 +12,7 @@ extension Facts {
     /// References to the records whose text is still on disk, numbered from `earlierCount` + 1.
     private var rows: [CitationRow] = []
     private var earlierCount = 0
-    private var nodeNames: [InputText] = []
+    private var nodeNames = NodeTable<InputText>()
     private var texts: (any EvidenceLoader)?
     /// Records that were added with their text; they are indexed after `rows`.
     private var loadedRecords: [Evidence] = []
@@ -21,7 +21,7 @@ extension Facts {
     package init(_ records: [Evidence]) { for record in records { append(record) } }
     package init(arrayLiteral records: Evidence...) { self.init(records) }
     init(
-      _ rows: [CitationRow], after count: Int = 0, nodeNames: [InputText],
+      _ rows: [CitationRow], after count: Int = 0, nodeNames: NodeTable<InputText>,
       _ texts: some EvidenceLoader
     ) {
       earlierCount = count
@@ -58,12 +58,12 @@ extension Facts {
     private func record(_ index: Int) -> Evidence {
       guard index < rows.count, let texts else { return loadedRecords[index - rows.count] }
       let row = rows[index]
-      let node = Int(row.node.rawValue)
+      let node = row.node
       return Evidence(
         id: Evidence.id(earlierCount + index + 1),
-        node: node < nodeNames.count ? nodeNames[node] : "", file: InputText(texts.file(row.ref)),
-        line: texts.line(row.ref), offset: row.ref.offset, length: Int64(row.ref.length),
-        at: row.at?.milliseconds)
+        node: node < nodeNames.endIndex ? nodeNames[node] : "",
+        file: InputText(texts.file(row.ref)), line: texts.line(row.ref), offset: row.ref.offset,
+        length: Int64(row.ref.length), at: row.at?.milliseconds)
     }
 
     /// Bytes of raw records read per batch.

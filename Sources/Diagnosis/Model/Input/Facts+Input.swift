@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 package import Primitives
 
 extension Facts {

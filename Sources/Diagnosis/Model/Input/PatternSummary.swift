@@ -1,4 +1,4 @@
-package import Analysis
+package import Events
 
 extension Facts {
   /// The lines that one pattern matched.

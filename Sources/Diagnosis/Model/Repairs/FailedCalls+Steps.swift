@@ -1,5 +1,5 @@
-package import Analysis
 package import Detectors
+package import Events
 
 extension Facts.FailedCalls {
   /// A step that finds the reason for failed calls, or avoids them next time.

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 package import Primitives
 
 /// How to address the HTTP API of the nodes.

@@ -1,4 +1,5 @@
-import Analysis
+import Cluster
+import Events
 
 /// The request that gives the raft groups of every node a new list of members.
 ///

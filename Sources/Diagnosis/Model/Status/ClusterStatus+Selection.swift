@@ -1,5 +1,4 @@
 import Detectors
-import Analysis
 import Primitives
 
 extension ClusterStatus {

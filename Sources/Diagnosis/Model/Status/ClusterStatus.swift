@@ -1,4 +1,4 @@
-package import Analysis
+package import Cluster
 package import Primitives
 
 /// Selects the rows of a `ClusterStatus`.

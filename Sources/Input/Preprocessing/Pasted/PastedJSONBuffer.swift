@@ -101,5 +101,4 @@ struct PastedJSONBuffer {
   }
 
   private static let statusKeys: Set = ["code", "status", "errorCode", "resultCode", "errCode"]
-
 }

@@ -19,7 +19,7 @@ extension ServerVersion {
 }
 
 extension MemberRisk {
-  /// What the advised upgrade breaks, and each bug that it leaves.
+  /// Warns of what stops working after the advised upgrade, and of the bugs that it does not fix.
   var caveats: [Message] {
     guard let fixedRelease, let version = ServerVersion(detail) else { return [] }
     return fixedRelease.warnings(forUpgradeFrom: version)

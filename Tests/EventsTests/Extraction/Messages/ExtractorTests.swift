@@ -2,7 +2,7 @@ import Foundation
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Nacos log lines produce the expected events")
 struct ExtractorTests {

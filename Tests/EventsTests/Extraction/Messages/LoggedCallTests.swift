@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Testing
 
 @Suite("Failed calls in an application's error records")

@@ -1,4 +1,4 @@
-import Analysis
+import Events
 import Testing
 
 @Suite("Lists of members are read in every form that Nacos writes")

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("The heartbeat cache recognises repeated requests by their text")
 struct HeartbeatCacheTests {

@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("Field programs match and capture exactly like PCRE2")
 struct FieldProgramTests {

@@ -2,7 +2,7 @@ import EmbeddedPatterns
 import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Events
 
 @Suite("The patterns inside the binary are the files under patterns/")
 struct GeneratedPatternsTests {

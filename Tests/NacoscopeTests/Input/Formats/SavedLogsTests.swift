@@ -1,6 +1,7 @@
-import Analysis; import Primitives
+import Events
 import Foundation
 import Outputs
+import Primitives
 import TestSupport
 import Testing
 
