@@ -17,7 +17,8 @@ package struct RecentPollers {
   @inline(__always)
   mutating func picks(_ host: ByteRange, at timestamp: Int64, in buffer: Span<UInt8>) -> Bool {
     if slots.isEmpty { slots = Array(repeating: 0, count: Self.slotCount) }
-    let hash = Interner.hash(buffer.extracting(Int(host.start)..<Int(host.end)))
+    // Not the seeded hash, with which each run would pick other requests.
+    let hash = PackedBytes.hash(buffer.extracting(Int(host.start)..<Int(host.end)))
     let minute = UInt32(truncatingIfNeeded: timestamp / Self.intervalMs)
     let tag = (UInt32(truncatingIfNeeded: hash >> 32) &+ minute) << 1
     let slot = Int(truncatingIfNeeded: hash) & (Self.slotCount - 1)
