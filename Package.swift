@@ -192,7 +192,8 @@ let package = Package(
     tests("PrimitivesTests", ["TestSupport", "Primitives"]),
     tests("InputTests", ["TestSupport", "Primitives", "Input"]),
     tests(
-      "EventsTests", ["TestSupport", "Scenarios", "Primitives", "Events", "Cluster", "EmbeddedPatterns"]),
+      "EventsTests",
+      ["TestSupport", "Scenarios", "Primitives", "Events", "Cluster", "EmbeddedPatterns"]),
     tests("ClusterTests", ["Scenarios", "Primitives", "Events", "Cluster"]),
     tests(
       "DetectorsTests", ["Scenarios", "Primitives", "Events", "Cluster", "Detectors", "Diagnosis"]),
