@@ -200,8 +200,7 @@ extension ClusterState {
   private func restart(_ event: Event) {
     let node = event.node
     guard nodes[node].followsEarlierProcess(event) else { return }
-    let isLate =
-      event.kind == .nodeStarted || event.isOfNamingModule
+    let isLate = event.kind == .nodeStarted || event.isOfNamingModule
     let resumed = isLate ? nodes[node].resumption(before: event.at) : nil
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }

@@ -5,7 +5,6 @@ package import Primitives
 extension ClusterState {
   /// The time between two sweeps of the tables that expire, in ms.
   private static let sweepMs = OwnDuration.seconds(10)
-
   private static let rounds = 4
 
   /// Advances only the state of applications, to a second that the servers' logs may not cover.
@@ -28,14 +27,11 @@ extension ClusterState {
     writeIdentifier.identifyDueWrites(self)
     views.fold(at: now, operations: operations, names: names)
     round &+= 1
-    if round % ClusterState.rounds == 0 {
+    if round % Self.rounds == 0 {
       registrations.heartbeats.poll(at: now, lastBeat: { heartbeats.lastBeat(of: $0, until: $1) })
     }
-    for index in stride(
-      from: round % ClusterState.rounds, to: routines.count, by: ClusterState.rounds)
-    {
-      routines[index].expire(
-        before: now - ClusterState.beatMemory + clocks.ahead(routines[index].node))
+    for index in stride(from: round % Self.rounds, to: routines.count, by: Self.rounds) {
+      routines[index].expire(before: now - Self.beatMemory + clocks.ahead(routines[index].node))
     }
     if quietDrops.isWaiting { quietDrops.removeDroppedMembers(self) }
     guard now >= nextSweep else { return }

@@ -126,9 +126,7 @@ package struct NodeRules: Detector {
   }
 
   package mutating func finish(_ cluster: ClusterState) {
-    for node in lives.indices.dropFirst() {
-      restarts[node] = cluster.nodes[node].restarts
-    }
+    for node in lives.indices.dropFirst() { restarts[node] = cluster.nodes[node].restarts }
   }
 
   package mutating func advance(to second: Instant, _ cluster: ClusterState) {

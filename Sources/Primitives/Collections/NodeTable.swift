@@ -14,7 +14,7 @@ package struct NodeTable<Element>: RandomAccessCollection, MutableCollection {
   package var endIndex: NodeID { NodeID(UInt16(rows.count)) }
 
   @inline(__always) package subscript(node: NodeID) -> Element {
-    _read { yield rows[Int(node.rawValue)] }
+    get { rows[Int(node.rawValue)] }
     _modify { yield &rows[Int(node.rawValue)] }
   }
 
@@ -28,7 +28,7 @@ extension Array {
   package var servers: Range<NodeID> { NodeID(1)..<NodeID(UInt16(count + 1)) }
 
   @inline(__always) package subscript(server: NodeID) -> Element {
-    _read { yield self[Int(server.rawValue) - 1] }
+    get { self[Int(server.rawValue) - 1] }
     _modify { yield &self[Int(server.rawValue) - 1] }
   }
 }
