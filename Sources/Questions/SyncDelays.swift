@@ -109,7 +109,9 @@ package final class SyncDelays {
   /// In time order.
   private lazy var arrived: [Delay] = {
     var all: [Delay] = []
-    eachChange { deliveries, delay in all += deliveries.filter(hasArrived).map(delay) }
+    eachChange { deliveries, delay in
+      for one in deliveries where hasArrived(one) { all.append(delay(one)) }
+    }
     return all.sorted(on: \.at, by: <)
   }()
 

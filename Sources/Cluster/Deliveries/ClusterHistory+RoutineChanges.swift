@@ -11,6 +11,8 @@ extension ClusterHistory {
     minDelayMs: Int64, except known: Set<RecordRef>, _ body: (ProviderChange) -> Void
   ) {
     let entries = cluster.registrations.entries
+    // Reused to avoid allocations.
+    var deliveries = cluster.servers.map { Delivery($0, .unknown, .noLog) }
     for entry in entries {
       guard let copiedMs = entry.longestDelayMs,
         let first = cluster.registrations.origin(of: entry),
@@ -46,8 +48,9 @@ extension ClusterHistory {
       if entry.kind.isDeparture, isRequested(key, by: line) { return }
       let change = Change(
         entry.kind == .added ? .registration : .removal, of: key, by: line, cluster)
-      let deliveries = cluster.servers.map {
-        delivery(of: change, loggedAt: $0 == line.node ? line.at : entry.time(on: $0), on: $0)
+      for node in cluster.servers {
+        let time = node == line.node ? line.at : entry.time(on: node)
+        deliveries[node] = delivery(of: change, loggedAt: time, on: node)
       }
       body(ProviderChange(change, line: line, client: key.client, deliveries))
     }

@@ -59,27 +59,31 @@ extension FactsBuilder {
     let reporters = Dictionary(firstOf: findings.map { ($0.row, $0.finding) })
     let limitMs = listsTimelyChanges ? 0 : min(Tolerance.usualSync, facts.lateLimitMs ?? .max)
     var all: [Facts.ProviderChange] = []
+    // The changes of one instance share their strings.
+    var subjects: [InstanceKey: Facts.Subject] = [:]
     explanations.table.eachChange(over: limitMs) { one in
       let at = one.line.at
       guard listsTimelyChanges || one.deliveries.contains(where: { $0.lackedMs > limitMs }),
-        selection.includes(from: at, to: one.deliveries.compactMap(\.from).reduce(at, max)),
+        selection.includes(from: at, to: one.deliveries.reduce(at) { max($0, $1.from ?? at) }),
         at >= retention.horizon
       else { return }
       // The node that made a change has nothing to sync, unless its own list fails to show it.
-      let deliveries = one.deliveries.filter { own in
-        own.delayLow != nil && (own.node != one.line.node || own.lackedMs > Tolerance.usualSync)
-      }.map { own in
+      var deliveries: [Facts.Delivery] = []
+      deliveries.reserveCapacity(one.deliveries.count - 1)
+      for own in one.deliveries where own.delayLow != nil {
+        let isLate = own.lackedMs > Tolerance.usualSync
+        guard isLate || own.node != one.line.node else { continue }
         var made = delivery(own)
-        if own.lackedMs > Tolerance.usualSync,
-          let row = explain(&made, own, of: one.change, explanations)
-        {
+        if isLate, let row = explain(&made, own, of: one.change, explanations) {
           made.finding = reporters[row]?.map { facts.findings[$0].id }
         }
-        return made
+        deliveries.append(made)
       }
+      let subject = subjects[one.change.key] ?? subject(of: one.change.key)
+      subjects[one.change.key] = subject
       all.append(
         Facts.ProviderChange(
-          kind: one.change.kind, subject: subject(of: one.change.key), at: at.milliseconds,
+          kind: one.change.kind, subject: subject, at: at.milliseconds,
           origin: nodeName(one.line.node), deliveries: deliveries))
     }
     return all.sorted(on: \.at, by: <)
