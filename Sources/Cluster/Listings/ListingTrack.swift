@@ -73,6 +73,8 @@ package struct ListingTrack: Sendable {
 
   package func step(at moment: Instant) -> ListingStep { steps[index(at: moment)] }
 
+  package func state(at moment: Instant) -> ListingState { steps[index(at: moment)].state }
+
   /// The end of the step at `index`; the distant future for the last.
   package func end(of index: Int) -> Instant {
     index + 1 < steps.count ? steps[index + 1].from : .distantFuture

@@ -155,8 +155,8 @@ extension ProviderLives {
   private func kind(ofDisconnect line: Line, _ connection: Connection) -> ProviderLife.Stage.Kind {
     if connection.owner == nil {
       let lastVerified = line.at - cluster.clients.clientExpiry(on: line.node)
-      let mayBeCopy = problems.borrowed.contains {
-        $0.lasts(at: lastVerified, within: Tolerance.deadNode) && $0.blocks(.distro)
+      let mayBeCopy = problems.near(lastVerified, within: Tolerance.deadNode).contains {
+        $0.blocks(.distro)
       }
       // Every node logs the end of a connection, unless a fault keeps it from some, and none has it again.
       let later = connection.lines.filter { $0.at >= line.at }
@@ -171,9 +171,8 @@ extension ProviderLives {
       }
     }
     // Pods stop all the time, and a fault between the nodes usually spares their connections.
-    let faults = clientFaults.borrowed.filter {
-      $0.lasts(at: line.at, within: Tolerance.logPause) && !$0.blocksSync
-        && $0.nodes.contains(line.node)
+    let faults = clientFaults.near(line.at, within: Tolerance.logPause).filter {
+      !$0.blocksSync && $0.nodes.contains(line.node)
     }
     if faults.isEmpty { return .disconnected }
     if faults.contains(where: { $0.began <= line.at }) { return .vanished }
@@ -193,7 +192,8 @@ extension ProviderLives {
     if old.end?.kind == .disconnected, end <= new.begin { return nil }
     // After a sleep, a new connection may as well be that of a new process.
     if knowledge.hasSleep(from: min(end, new.begin), to: new.begin) { return nil }
-    return clientFaults.borrowed.last { fault in
+    let reach = max(Tolerance.reconnectBeforeLoss, Tolerance.reconnectAfterLoss)
+    return clientFaults.near(new.begin, within: reach).last { fault in
       let earliest = fault.began - Tolerance.reconnectBeforeLoss
       guard old.owner.map(fault.nodes.contains) ?? true, old.begin <= fault.ended, end >= earliest,
         new.begin >= earliest
@@ -269,7 +269,7 @@ extension ProviderLives {
     if let end = [connection.end?.since, replacedAt].compactMap(\.self).min(),
       steps.last.state == .held, connection.end?.kind != .unknown,
       moment - max(end, steps.all[steps.all.count - 1].from) > Tolerance.deadConnection,
-      !problems.borrowed.contains(where: { !$0.isOver })
+      areProblemsOver
     {
       steps.set(.init(state: .unknown), from: end)
     }
@@ -283,8 +283,8 @@ extension ProviderLives {
   /// For a provider that may have reconnected, the time for which each node may hold a connection that no line shows.
   private func unloggedCopies(before first: Connection) -> [Steps<ProviderLife.Holding>]? {
     guard !first.predatesLogs, cluster.clients.isReconnect(first.client) else { return nil }
-    let faults = clientFaults.borrowed.filter {
-      $0.lasts(at: first.begin, within: Tolerance.reconnectBeforeLoss) && !$0.blocksSync
+    let faults = clientFaults.near(first.begin, within: Tolerance.reconnectBeforeLoss).filter {
+      !$0.blocksSync
     }
     guard !faults.isEmpty || names.isSecondConnection(first.client) else { return nil }
     let expiry = faults.map(\.ended).reduce(first.begin, max) + Tolerance.deadConnection

@@ -92,7 +92,7 @@ extension ProviderLives {
         $0.at >= silence.droppedAt - Tolerance.requestLine && $0.at < silence.until
       }
       // Its heartbeats may go to a node that has stopped.
-      let fault = clientFaults.borrowed.last {
+      let fault = clientFaults.near(since, within: NacosTiming.beatTimeout).last {
         abs(since - $0.began) <= NacosTiming.beatTimeout && $0.stopsHeartbeats
       }
       let isInFault = silence.lastBeat != nil && during.first?.kind == .unhealthy && fault != nil
@@ -116,8 +116,8 @@ extension ProviderLives {
         isCutOff ? .vanished : silence.lastBeat == nil ? .unknown : .silent, at: since,
         during.first?.citation)
       // A node that struggles can lose heartbeats at any time, and does not log those that it never answers.
-      let mayBeUnheard = clientFaults.borrowed.contains {
-        ($0.kind == .heapFull || $0.kind == .slow) && $0.lasts(at: since)
+      let mayBeUnheard = clientFaults.near(since).contains {
+        $0.kind == .heapFull || $0.kind == .slow
       }
       // An instance can set its own timeouts, so only a node's removal shows that they are over.
       if let beat = silence.lastBeat, !isCutOff, !mayBeUnheard,
@@ -174,9 +174,8 @@ extension ProviderLives {
         continue
       }
       let mayBeCut = line.node != node && knowledge.cutTimes.contains(line.at)
-      let cut = (mayBeCut ? problems : []).borrowed.last {
-        $0.lasts(at: line.at) && $0.blocksSync
-          && $0.involves(anyOf: [node, line.node])
+      let cut = (mayBeCut ? problems.near(line.at) : []).last {
+        $0.blocksSync && $0.involves(anyOf: [node, line.node])
       }
       if cut?.isOver != false { copy(.healthy, at: cut?.ended ?? line.at) }
     }

@@ -8,7 +8,7 @@ extension ProviderLives {
   /// The silences that no fault of a node and no reconnect explains, in time order.
   package var unexplainedSilences: [SilentConnections.Silence] {
     cluster.silentConnections.lasting.filter { silence in
-      let isOfNode = clientFaults.contains {
+      let isOfNode = clientFaults.all.contains {
         $0.nodes.contains(silence.node) && $0.lasts(at: silence.overdue)
       }
       let hasReconnected = connections(at: silence.host).contains {

@@ -48,7 +48,9 @@ extension ProviderLives {
   private var sitesOfUnusualEntries: [Site] {
     let logging = cluster.servers.filter { cluster.coverage.has(.namingServer, on: $0) }
     let lastRestart = restarts.joined().map(\.lowerBound).max() ?? .distantPast
-    let (oldTimes, faultTimes) = (oldModes.times(), clientFaults.times(within: Tolerance.recovery))
+    let (oldTimes, faultTimes) = (
+      oldModes.times(), clientFaults.all.times(within: Tolerance.recovery)
+    )
     return sites(of: log.entries) { entry in
       let at = entry.first.at
       if oldTimes.contains(at) { return true }

@@ -8,11 +8,12 @@ package final class ProviderLives: ClusterPart {
 
   let cluster: ClusterState
   let moment: Instant
-  let problems: [NodeProblem]
+  let problems: ProblemsByTime
+  private(set) lazy var areProblemsOver = problems.all.allSatisfy(\.isOver)
   /// One for each server, in node order.
   let nodes: [NodeHistory]
   /// The problems that can take connections from providers that keep running.
-  let clientFaults: [NodeProblem]
+  let clientFaults: ProblemsByTime
   /// The periods in which each server lost its memory, in node order.
   let restarts: [[Range<Instant>]]
   /// The problems of nodes that list from their old store; `problems` has all others.
@@ -28,7 +29,7 @@ package final class ProviderLives: ClusterPart {
   ) { names.address($0) }
   /// The time in which a line may only repair a copy: during a fault between the nodes, or just after it.
   private(set) lazy var repairTimes = PeriodSet(
-    closed: problems.filter { $0.blocks(.distro) }.map {
+    closed: problems.all.filter { $0.blocks(.distro) }.map {
       ($0.began - $0.tolerance.detection)...(max($0.began, $0.ended) + Tolerance.recovery)
     })
   package let knowledge: Knowledge
@@ -49,11 +50,11 @@ package final class ProviderLives: ClusterPart {
     _ cluster: ClusterState, nodes: [NodeHistory], problems: [NodeProblem], until moment: Instant
   ) {
     (self.cluster, self.nodes, self.moment) = (cluster, nodes, moment)
-    self.problems = problems.filter { $0.kind != .oldMode }
+    self.problems = ProblemsByTime(problems.filter { $0.kind != .oldMode })
     oldModes = problems.filter { $0.kind == .oldMode }
-    clientFaults = problems.filter { $0.blocks(.clients) && !$0.isMild }
+    clientFaults = ProblemsByTime(problems.filter { $0.blocks(.clients) && !$0.isMild })
     restarts = nodes.map(\.restarts)
-    knowledge = Knowledge(cluster, nodes: nodes, problems: self.problems, until: moment)
+    knowledge = Knowledge(cluster, nodes: nodes, problems: self.problems.all, until: moment)
   }
 
   /// The same lives with an empty cache.

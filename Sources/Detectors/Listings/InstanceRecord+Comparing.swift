@@ -16,20 +16,20 @@ extension InstanceRecord {
   private func difference(at time: Instant, on node: NodeID) -> WrongListing.Kind? {
     let stage = stages[time]
     guard let shouldBeListed = stage.kind.shouldBeListed else { return nil }
-    let step = tracks[node].step(at: time)
-    guard shouldBeListed else { return step.state.isListed == true ? .stale : nil }
+    let state = tracks[node].state(at: time)
+    guard shouldBeListed else { return state.isListed == true ? .stale : nil }
+    if state == .online || state == .hidden || state == .unknown { return nil }
     // Nobody should list an instance that a request outside the logs took offline.
-    if stage.kind != .online, step.state != .online, mayBeOffline(at: time, missingOn: node) {
-      return nil
-    }
-    switch step.state {
+    if stage.kind != .online, mayBeOffline(at: time, missingOn: node) { return nil }
+    switch state {
     case .unhealthy: return .missing
     // A replay also says so of the time before its first line.
     case .gone:
       return life?.holdings[node][time + Tolerance.listRebuild].state == .absent
         || life?.holdings[node][time].state == .absent ? .missing : nil
     // An offline that no line shows is no fault.
-    case .offline: return stage.kind == .online && step.isBehind ? .missing : nil
+    case .offline:
+      return stage.kind == .online && tracks[node].step(at: time).isBehind ? .missing : nil
     case .online, .hidden, .unknown: return nil
     }
   }
@@ -39,7 +39,7 @@ extension InstanceRecord {
     let lastHeld = life?.holdings[node].all.last { $0.from <= time && $0.value.state == .held }
     if lastHeld?.value.isEnabled == false { return true }
     return tracks.servers.contains { other in
-      let state = tracks[other].step(at: time).state
+      let state = tracks[other].state(at: time)
       return other != node && life?.holdings[other][time].state == .held
         && (state == .offline || state == .hidden)
     }
@@ -57,8 +57,8 @@ extension InstanceRecord {
     let lastHeld = life?.holdings[node].all.last { $0.from <= time && $0.value.state == .held }?
       .value
     if lastHeld?.isEnabled == true, lastHeld?.line?.log == .namingServer { return false }
-    return history.problems.borrowed.contains { cut in
-      cut.blocksSync && cut.nodes.contains(node) && cut.lasts(at: time)
+    return history.problems(near: time).contains { cut in
+      cut.blocksSync && cut.nodes.contains(node)
         && !history.lives.knowledge.hasAllLines(
           on: node, from: cut.began - cut.tolerance.detection, through: time)
     }
@@ -75,8 +75,8 @@ extension InstanceRecord {
       return isProved(.stale, from: from, by: .removalNotReceived, on: node, history)
     }
     let due = from + Tolerance.usualSync
-    let known = tracks[node].step(at: due).state == .unknown ? end - 1 : due
-    let isServing = tracks[node].step(at: known).state != .unknown
+    let known = tracks[node].state(at: due) == .unknown ? end - 1 : due
+    let isServing = tracks[node].state(at: known) != .unknown
     if change.kind == .registration, isServing, difference(at: known, on: node) == nil {
       return false
     }
@@ -96,7 +96,7 @@ extension InstanceRecord {
     }
     // Without a file, only a fault shows that a registration failed to spread.
     return !history.cluster.coverage.lacksNamingFile(from: from, to: settled)
-      || history.problems.borrowed.contains { $0.lasts(at: from) }
+      || !history.problems(near: from).isEmpty
   }
 
   /// True if a node's list can be trusted at `time`: a line shows the instance, or none is lost since the removal.
@@ -107,7 +107,7 @@ extension InstanceRecord {
     if lists.isEmpty, life?.holdings[node][time].state == .held { return true }
     // A node that is back from a fault logs changes that its peers made during it.
     let stage = stages[time]
-    let fault = history.problems.borrowed.last {
+    let fault = history.problems(near: stage.since, within: Tolerance.recovery).last {
       $0.blocks(.distro) && stage.line.map(\.node).map($0.nodes.contains) == true
         && (0...Tolerance.recovery).contains(stage.since - $0.ended)
     }
@@ -276,7 +276,7 @@ extension InstanceRecord {
       return .cameBack
     }
     let due = from + Tolerance(isV1: true).lag
-    guard step.isBehind || tracks.contains(where: { $0.step(at: due).state.isListed == false })
+    guard step.isBehind || tracks.contains(where: { $0.state(at: due).isListed == false })
     else { return .unknown }
     return stage.kind == .offline ? .offlineNotReceived : .removalNotReceived
   }

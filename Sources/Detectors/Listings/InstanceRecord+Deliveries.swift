@@ -25,7 +25,7 @@ extension InstanceRecord {
       let later = deliveries(of: change, history)
       for node in open {
         // The tracks of a shared host or connection show less than the lines of the request did.
-        let state = tracks[node].step(at: change.made.upperBound + Tolerance.usualSync).state
+        let state = tracks[node].state(at: change.made.upperBound + Tolerance.usualSync)
         let isRefuted = state.isListed == !change.kind.hides || later[node].end == .replaced
         let isVaguer = later[node].to == nil && first[node].to != nil && !isRefuted
         if isVaguer, !servesOldStore(on: node, after: operation) { continue }
@@ -120,8 +120,7 @@ extension InstanceRecord {
   private func mayBeSkew(_ change: Change, on node: NodeID, _ history: ClusterHistory) -> Bool {
     let isUnknown = [node, change.origin].contains { history.cluster.clocks.bounds(of: $0) == nil }
     let due = change.made.upperBound + Tolerance.usualSync
-    return isUnknown && node != change.origin
-      && !history.problems.borrowed.contains { $0.lasts(at: due) }
+    return isUnknown && node != change.origin && history.problems(near: due).isEmpty
   }
 
   /// True if a node's own line showed the request in time, or it had nothing to change.

@@ -23,8 +23,6 @@ package struct InstanceRecord {
   package var tracks: [ListingTrack]
   /// The same with what a node held while it stood still: it served nobody then, but a change waited for it.
   private(set) var tracksWithPauses: [ListingTrack] = []
-  /// What each server last listed while its logs showed that, whether or not it still serves.
-  let lastKnown: [LastListing]
   /// The ids of the writes to the instance, oldest first.
   let writes: [Int]
   /// The provider's own stages, overruled by the requests in force.
@@ -43,21 +41,15 @@ package struct InstanceRecord {
     possibleOnlines: [Instant], _ history: ClusterHistory, isSparse: Bool
   ) {
     (key, self.life, writes, self.requests) = (listings.key, life, listings.writes, requests)
-    lastKnown = listings.tracks.servers.map { node in
-      var step = listings.tracks[node].last
-      // A node that has logged the removal no longer holds the instance, although its push is still due.
-      if step.reason == .missedPush, life?.holdings[node].last.state == .absent {
-        step.assume(.gone)
-      }
-      return LastListing(
-        node: node, step: step, since: listings.tracks[node].since,
-        evidence: listings.transitions[node].last?.evidence.last)
-    }
-    tracks = history.whileServing(listings.tracks, life, isSparse: isSparse)
+    tracks = history.whileServing(
+      listings.tracks, life, !isSparse ? .all : requests.isEmpty ? .nearChanges : .duringLife)
     tracksWithPauses = zip(tracks, listings.tracks).map { served, whole in
+      let pauses = served.ranges { $0.reason == .paused }
+      guard !pauses.isEmpty else { return served }
+      let knownTimes = whole.ranges { $0.state != .unknown }
       var track = served
-      for pause in served.ranges(where: { $0.reason == .paused }) {
-        for known in whole.ranges(where: { $0.state != .unknown }) where known.overlaps(pause) {
+      for pause in pauses {
+        for known in knownTimes where known.overlaps(pause) {
           track.replace(during: known.clamped(to: pause), with: whole)
         }
       }
@@ -140,37 +132,5 @@ package struct InstanceRecord {
       guard let request = byID[id], let stage = stage(of: request.operation) else { continue }
       stages.set(stage, from: period.lowerBound, to: period.upperBound)
     }
-  }
-}
-
-/// What one node last listed of an instance.
-struct LastListing {
-  let node: NodeID
-  let step: ListingStep
-  /// The time at which its state began; nil if that is not known.
-  let since: Instant?
-  /// The node's last list, or its last retained line about the instance.
-  var evidence: Citation?
-  /// True if the node's logs reveal offline instances, through pushed lists or 1.x data.
-  var logsOfflines = false
-  var mayBeRestored = false
-
-  var reason: ListingReason? { step.reason }
-
-  /// Nil if unknown.
-  var isShown: Bool? {
-    switch reason {
-    case _ where mayBeRestored: nil
-    // A request that timed out is not known to have changed anything.
-    case .failedWrite: true
-    case .neverRegistered: false
-    default: step.state.isListed
-    }
-  }
-
-  /// False if the instance has left the node, or none of its lines shows it any more.
-  var isHeld: Bool {
-    step.state != .gone
-      && ![.beforeLogs, .neverRegistered, .noNamingLog, .unnamedDeparture].contains(reason)
   }
 }

@@ -113,16 +113,24 @@ package final class InstanceRecords {
     _ replayed: InstanceHistory, _ life: ProviderLife?, requests: [OperationResult],
     possibleOnlines: [Instant] = []
   ) -> InstanceRecord {
-    var whole = replayed
     let entry = store.entries[replayed.key]
     let unnamed = requests.first.flatMap { $0.operation.kind == .write ? $0.operation.id : nil }
-    whole.tracks = store.tracks(continuedBy: replayed, request: unnamed, cluster)
-    history.complete(&whole, in: service(replayed.key.service), life)
     var made = InstanceRecord(
-      whole, life, requests: requests, possibleOnlines: possibleOnlines, history,
+      completed(replayed, life, unnamedRequest: unnamed), life, requests: requests,
+      possibleOnlines: possibleOnlines, history,
       isSparse: entry?.isDrawn != true)
     (made.isDrawn, made.filterIndex) = (entry?.isDrawn == true, entry?.filterIndex)
     return made
+  }
+
+  /// The history of an instance with its sealed steps, and with what the registration log adds.
+  private func completed(_ replayed: InstanceHistory, _ life: ProviderLife?, unnamedRequest: Int?)
+    -> InstanceHistory
+  {
+    var whole = replayed
+    whole.tracks = store.tracks(continuedBy: replayed, request: unnamedRequest, cluster)
+    history.complete(&whole, in: service(replayed.key.service), life)
+    return whole
   }
 
   private func isAbout(_ operation: Operation, _ key: InstanceKey, _ life: ProviderLife?) -> Bool {
@@ -150,9 +158,11 @@ package final class InstanceRecords {
   ///
   /// A node that lacks the request still counts after the connection to it is lost.
   func lastListings(after operation: Operation, pendingOn pending: [NodeID] = []) -> [LastListing] {
-    let (target, service, end) = (
-      record(ofTarget: operation), service(operation.service), history.moment
-    )
+    let (service, end) = (service(operation.service), history.moment)
+    let (key, isUnnamed) = (InstanceKey(operation, cluster.names), operation.kind == .write)
+    let life = isUnnamed || key.host.isNone ? nil : history.lives.life(of: key)
+    let target = completed(
+      service.history(of: operation), life, unnamedRequest: isUnnamed ? operation.id : nil)
     let since = min(operation.span?.from ?? end, end)
     return service.replays.compactMap { replay in
       let node = replay.node
@@ -160,7 +170,7 @@ package final class InstanceRecords {
         history.nodes[node].isRunning(at: end)
           || pending.contains(replay.node) && cluster.coverage.isDisconnected(replay.node, at: end)
       else { return nil }
-      var last = target.lastKnown[node]
+      var last = LastListing(on: node, in: target, life)
       let list = service.lastList(
         on: node, in: since...max(since, min(end, operation.closedAt ?? end)))
       last.evidence = list?.line ?? last.evidence

@@ -44,7 +44,7 @@ struct RemovalPeriods {
     if isOffline, let at = back {
       let due = at + Tolerance(isV1: true).lag
       let isKept = tracks.contains { track in
-        track.step(at: at).state == .offline
+        track.state(at: at) == .offline
           || track.steps.contains { $0.state == .offline && (at...due).contains($0.from) }
       }
       // A new pod at the same address does no harm.
@@ -73,7 +73,7 @@ struct RemovalPeriods {
     }
     return returns.sorted().first { time in
       life?.stages[time].kind.shouldBeListed != false
-        && tracks.allSatisfy { $0.step(at: time + Tolerance(isV1: true).lag).state != .offline }
+        && tracks.allSatisfy { $0.state(at: time + Tolerance(isV1: true).lag) != .offline }
     }
   }
 

@@ -40,7 +40,7 @@ struct ListingStoreTests {
       var one = service.history(of: key)
       one.tracks = store.tracks(continuedBy: one, clusterState)
       whole.complete(&one, in: service, life)
-      let tracks = whole.whileServing(one.tracks, life, isSparse: false)
+      let tracks = whole.whileServing(one.tracks, life, .all)
       result[clusterState.names.text(one.key.address)] = tracks.map { track in
         track.steps.indices.filter { $0 == 0 || track.steps[$0].state != track.steps[$0 - 1].state }
           .map {

@@ -54,41 +54,6 @@ extension ClusterHistory {
     }
   }
 
-  /// The tracks without the time in which a node gave nobody a list.
-  ///
-  /// With `isSparse`, absences of nodes outside the instance's life are left out; a long run has hundreds of them.
-  package func whileServing(_ tracks: [ListingTrack], _ life: ProviderLife?, isSparse: Bool)
-    -> [ListingTrack]
-  {
-    var tracks = tracks
-    let before = tracks
-    let period = isSparse ? lifetime(in: tracks, life) : .distantPast ..< .distantFuture
-    for node in tracks.servers {
-      hideAbsences(in: &tracks[node], on: node, before, during: period)
-    }
-    return tracks
-  }
-
-  /// Adds the absences that sparse tracks lack.
-  package func withAllAbsences(_ tracks: [ListingTrack]) -> [ListingTrack] {
-    zip(tracks, absences).map { track, absences in
-      var track = track
-      for absence in absences where absence.from > .distantPast { track.hide(absence) }
-      return track
-    }
-  }
-
-  /// The time from the first moment at which the instance ran or a node may have held it, until just after the last.
-  private func lifetime(in tracks: [ListingTrack], _ life: ProviderLife?) -> Range<Instant> {
-    var periods = life?.stages.ranges { $0.kind.shouldBeListed == true } ?? []
-    for track in tracks {
-      periods += track.ranges { $0.isRegistered || $0.state == .hidden }
-    }
-    let from = periods.lazy.map { $0.lowerBound }.min() ?? .distantPast
-    let to = periods.lazy.map { $0.upperBound }.max() ?? .distantFuture
-    return (from - Tolerance.recovery)..<(to + Tolerance.recovery)
-  }
-
   /// Ends a listing at a list that the node pushed without any instance.
   private func hideWhileEmpty(_ track: inout ListingTrack, of service: ServiceID, on node: NodeID) {
     // A subscriber of some Nacos clusters gets an empty list although the service has instances.
@@ -341,52 +306,6 @@ extension ClusterHistory {
         }
       }
       if let rebuilt { set(.online, from: max(from, rebuilt), because: reason) }
-    }
-  }
-
-  /// Makes the state unknown while a node served no list, or its logs do not cover the time.
-  private func hideAbsences(
-    in track: inout ListingTrack, on node: NodeID, _ all: [ListingTrack],
-    during period: Range<Instant>
-  ) {
-    func hide(_ reason: ListingReason, from: Instant, to: Instant = .distantFuture, since: Instant?)
-    {
-      track.hide(NodeHistory.Absence(reason: reason, from: from, to: to, since: since))
-    }
-    let own = all[node]
-    // Lost lines may be the reason why the node differs from one that changed during a hole in its logs.
-    for hole in logHoles[node] {
-      for other in all where other.last.state.isListed == own.last.state.isListed.map({ !$0 }) {
-        guard let changed = other.since, !own.since.happened(since: changed),
-          hole.lasts(at: changed, within: Tolerance.usualSync)
-        else { continue }
-        hide(.logHole, from: changed, since: hole.began)
-      }
-    }
-    for muted in cluster.coverage.mutedPeriods(on: node) {
-      // Changes in that period are not logged afterwards either.
-      let next = muted.until.flatMap { end in own.steps.first { $0.from > end }?.from }
-      hide(.logMuted, from: muted.from, to: next ?? .distantFuture, since: muted.from)
-    }
-    for absence in absences[node]
-    where absence.from == .distantPast
-      || absence.from < period.upperBound && absence.to > period.lowerBound
-    {
-      // A node whose logs begin with its start has usually loaded nothing yet.
-      if absence.reason == .down, absence.from == .distantPast,
-        own.step(at: absence.to - 1).state.isListed != true
-      {
-        continue
-      }
-      track.hide(absence)
-    }
-  }
-}
-
-extension ListingTrack {
-  fileprivate mutating func hide(_ absence: NodeHistory.Absence) {
-    change(from: absence.from, to: absence.to) {
-      $0.assume(.unknown, because: absence.reason, since: absence.since)
     }
   }
 }

@@ -28,7 +28,8 @@ package struct ClusterHistory {
   package let cluster: ClusterState
   /// The end of the servers' logs, or the time just before they all shut down.
   package let moment: Instant
-  package let problems: [NodeProblem]
+  package var problems: [NodeProblem] { problemsByTime.all }
+  private let problemsByTime: ProblemsByTime
   /// One for each server, in node order.
   package let nodes: [NodeHistory]
   let absences: [[NodeHistory.Absence]]
@@ -49,7 +50,7 @@ package struct ClusterHistory {
       end ?? (cluster.nodeCount > 0 && cluster.shutdown != nil ? cluster.closing : cluster.now)
     (self.cluster, self.moment) = (cluster, moment)
     let problems = problems.filter { $0.began <= moment }
-    self.problems = problems
+    problemsByTime = ProblemsByTime(problems)
     nodes = cluster.servers.map { NodeHistory($0, cluster, problems: problems) }
     let kept = cluster.historyBegin
     absences = nodes.map { node in
@@ -89,6 +90,11 @@ package struct ClusterHistory {
     var copy = self
     copy.lives = ProviderLives(like: lives)
     return copy
+  }
+
+  /// The problems that last at most `margin` ms from `moment`.
+  package func problems(near moment: Instant, within margin: Int64 = 0) -> [NodeProblem] {
+    problemsByTime.near(moment, within: margin)
   }
 
   /// The ids of the writes to the known instances of a service at a host, oldest first.

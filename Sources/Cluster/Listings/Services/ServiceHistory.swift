@@ -22,6 +22,7 @@ package final class ServiceHistory: ClusterPart {
   /// The number of single histories built so far.
   private var queryCount = 0
   private lazy var linesByHost = HostLines.index(of: self)
+  private var crowdedHosts: [NameID: CrowdedHost] = [:]
   private lazy var writesByHost = Dictionary(grouping: writes.named, by: host(ofWrite:))
   private lazy var httpHosts = Set(
     instances.filter(cluster.marks.everHeld.contains).map { names.ip($0) })
@@ -95,10 +96,17 @@ package final class ServiceHistory: ClusterPart {
     return history(ofUnnamedOffline: operation)
   }
 
-  private func lines(at host: NameID) -> [HostLines] {
+  private func lines(about key: InstanceKey) -> [HostLines] {
+    let host = key.host
     guard queryCount >= Self.manyQueries else { return HostLines.at(host, self) }
+    let isOneConnection = !key.client.isNone && !host.isNone
+    if isOneConnection, let crowd = crowdedHosts[host] {
+      return crowd.lines(near: key.client, names)
+    }
     let indexed = linesByHost[host] ?? Array(repeating: HostLines(), count: cluster.nodeCount)
-    return HostLines.addingClients(at: host, to: indexed, self)
+    let all = HostLines.addingClients(at: host, to: indexed, self)
+    if isOneConnection { crowdedHosts[host] = CrowdedHost(all, names) }
+    return all
   }
 
   /// The ids of the writes to known instances at a host, oldest first.
@@ -174,7 +182,7 @@ package final class ServiceHistory: ClusterPart {
   /// - Complexity: O(retained lines of the service)
   package func history(of key: InstanceKey) -> InstanceHistory {
     queryCount += 1
-    let lines = lines(at: key.host)
+    let lines = lines(about: key)
     let members = InstanceMembers(key, lines, self)
     let listings = lines.servers.map { NodeListing(members, lines[$0], on: $0, self) }
     var tracks = listings.map(\.track)
