@@ -13,7 +13,7 @@ package final class ClusterState {
   package let servers: [NodeID]
   /// One heartbeat table per source, filled before the sources are merged.
   package var routines: [HeartbeatTable] = []
-  package var membership: Membership
+  package let membership: Membership
   package let operations = OperationStore()
   package let consumers: ConsumerLists
   package var consumerNamespaces = ConsumerNamespaces()

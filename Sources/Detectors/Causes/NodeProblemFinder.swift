@@ -204,15 +204,16 @@ package struct NodeProblemFinder {
   /// findings that it was made from, since another may follow it at once.
   func unexplained(_ finding: Finding, needing channel: NodeChannel) -> Finding? {
     let nodes = finding.affected + [finding.from]
-    let fitting = found.borrowed.filter {
-      $0.blocks(channel) && $0.nodes.contains(where: nodes.contains) && !$0.isMild
-        && !$0.isOnlyOfNetwork
+    func lastFitting(where isWanted: (NodeProblem) -> Bool) -> NodeProblem? {
+      found.borrowed.last {
+        $0.blocks(channel) && $0.nodes.contains(where: nodes.contains) && !$0.isMild
+          && !$0.isOnlyOfNetwork && isWanted($0)
+      }
     }
-    guard let first = fitting.last(where: { $0.blockage.explains([channel], at: finding.began) })
+    guard let first = lastFitting(where: { $0.blockage.explains([channel], at: finding.began) })
     else { return finding }
-    if finding.ended <= first.began || fitting.contains(where: { $0.mayEnd(finding, [channel]) }) {
-      return nil
-    }
+    guard finding.ended > first.began, lastFitting(where: { $0.mayEnd(finding, [channel]) }) == nil
+    else { return nil }
     var remainder = finding
     remainder.began = max(finding.began, first.ended)
     return remainder

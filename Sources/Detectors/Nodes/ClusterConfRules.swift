@@ -189,7 +189,10 @@ struct ClusterConfRules: Detector {
 
   mutating func advance(to second: Instant, _ cluster: ClusterState) {
     findDepartures(cluster)
-    hasOutdatedList = hasOutdatedList && Set(confs.dropFirst().map(\.knownMembers)).count > 1
+    if hasOutdatedList {
+      let first = confs.dropFirst().first?.knownMembers
+      hasOutdatedList = confs.dropFirst(2).contains { $0.knownMembers != first }
+    }
     for node in confs.indices {
       if confs[node].members.isEmpty, !node.isNone {
         let file = cluster.membership.configuredList(of: node)

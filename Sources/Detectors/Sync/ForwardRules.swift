@@ -38,7 +38,8 @@ struct ForwardRules: EpisodeDetector {
   }
 
   private mutating func recordFailure(_ event: Event, _ cluster: ClusterState) {
-    guard cluster.names.text(event.name).contains("/ns/instance") else { return }
+    let path = cluster.names.text(event.name)
+    guard ByteSearch.find("/ns/instance", in: path.utf8.span) != nil else { return }
     episodes.extend(
       event.peer, Citation(event), or: Outage(address: cluster.names.text(event.peer)))
     episodes.open[event.peer]?.note.senders.insert(event.node)

@@ -87,10 +87,10 @@ extension EventExtractor {
     guard firstTexts.count < maxErrorTexts else {
       return names.name("\(LoggedErrorFields.text)=…\n")
     }
-    var text = "\(LoggedErrorFields.text)=\(EventExtractor.text(of: record, in: buffer))\n"
-    text += ownPlace ?? self.failureLocation(of: record, in: buffer)
+    var text = Array("\(LoggedErrorFields.text)=\(Self.text(of: record, in: buffer))\n".utf8)
+    text += (ownPlace ?? self.failureLocation(of: record, in: buffer)).utf8
     if let reason { append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &text) }
-    let name = names.name(text)
+    let name = names.name(String(decoding: text, as: UTF8.self))
     firstTexts[key] = name
     return name
   }
@@ -270,14 +270,14 @@ extension EventExtractor {
       let said =
         usage.isWrapper
         ? ByteRange(start, min(start + 1, Int(record.message.end))) : record.message
-      var told = ""
+      var told: [UInt8] = []
       told.reserveCapacity(Self.longestValue)
       append(match, prefix: "", found, in: buffer, to: &told)
       if let reason {
         append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &told)
       }
-      told += innermost(of: record, after: said, in: buffer, names)
-      named = (about, told.isEmpty ? .none : names.name(told))
+      told += innermost(of: record, after: said, in: buffer, names).utf8
+      named = (about, told.isEmpty ? .none : names.name(String(decoding: told, as: UTF8.self)))
       errorNameCache[key] = named
     }
     guard let named else { return }
@@ -341,17 +341,17 @@ extension EventExtractor {
   /// Appends the captures that the texts of a match's error use, in `LoggedErrorFields` format.
   private mutating func append(
     _ match: ScannedBatch.Match, prefix: String, _ found: borrowing ScannedBatch,
-    in buffer: Span<UInt8>, to text: inout String
+    in buffer: Span<UInt8>, to text: inout [UInt8]
   ) {
     for field in fieldUsage(of: Int(match.pattern)).written {
       guard let value = Self.value(found.ranges[Int(match.first) + field.place], in: buffer),
         field.isInText || AdviceAddress.isGRPC((field.name, value))
       else { continue }
-      text += prefix
-      text += field.name
-      text += "="
-      text += value
-      text += "\n"
+      text += prefix.utf8
+      text += field.name.utf8
+      text.append(UInt8(ascii: "="))
+      text += value.utf8
+      text.append(0x0A)
     }
   }
 

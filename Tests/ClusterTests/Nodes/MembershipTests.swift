@@ -20,7 +20,7 @@ struct MembershipTests {
 
   @Test("A list is not seeded again once it is known")
   func seededOnce() {
-    var membership = Membership(nodeCount: 1)
+    let membership = Membership(nodeCount: 1)
     membership.seed(one, members: ["a:1"])
     membership.seed(one, members: ["b:1"])
     #expect(membership.list(of: one) == ["a:1"])

@@ -19,8 +19,8 @@ package final class NodeObservations {
   private static let maxReconnectCount = 4_096
   /// By sender id and the address of the receiver, in the order of their ends.
   private(set) var sends: NodeTable<[NameID: [RoundTrips.Send]]>
-  /// The sends that hung before they failed, in the order of their ends.
-  private var hungSends: [RoundTrips.Send] = []
+  /// The sends that hung before they failed, by sender id and in the order of their ends.
+  private var hungSends: NodeTable<[RoundTrips.Send]>
   private static let maxSendCount = 4_096
   /// Changes whenever something remarkable is recorded.
   package private(set) var revision = 0
@@ -30,6 +30,7 @@ package final class NodeObservations {
 
   init(nodeCount: Int) {
     sends = NodeTable(repeating: [:], nodeCount: nodeCount)
+    hungSends = NodeTable(repeating: [], nodeCount: nodeCount)
     timers = NodeTable(repeating: TimerHistory(), nodeCount: nodeCount)
     clients = NodeTable(repeating: ClientHistory(), nodeCount: nodeCount)
     collectors = NodeTable(repeating: CollectorHistory(), nodeCount: nodeCount)
@@ -100,11 +101,13 @@ package final class NodeObservations {
 
   /// Stores a send, unless it shares the fate of the one before: those of one connection wait for the same packet.
   package func record(_ send: RoundTrips.Send) {
-    guard !send.hasFailed else {
-      if hungSends.count == Self.maxSendCount { hungSends.removeFirst(Self.maxSendCount / 4) }
-      return hungSends.append(send)
-    }
     let sender = send.from
+    guard !send.hasFailed else {
+      if hungSends[sender].count == Self.maxSendCount {
+        hungSends[sender].removeFirst(Self.maxSendCount / 4)
+      }
+      return hungSends[sender].append(send)
+    }
     if let last = sends[sender][send.to]?.last,
       send.began < last.began + max(last.tookMs, Tolerance.sameMoment)
     {
@@ -121,13 +124,14 @@ package final class NodeObservations {
   /// Nil if it failed at once, or its start is not logged.
   package func hang(endingWith failure: Event) -> (began: Instant, overtaken: Instant?)? {
     let end = failure.written - Instant(0)
-    guard
-      let hung = hungSends.last(where: {
-        $0.from == failure.node && $0.to == failure.peer && $0.began + $0.tookMs == end
-      })
-    else { return nil }
-    let success = sends[hung.from][hung.to]?.lazy.map { $0.began + $0.tookMs }
-      .first { $0 > hung.began && $0 < end }
+    let own = hungSends[failure.node]
+    let ending = own[own.partitioningIndex { $0.began + $0.tookMs >= end }...].prefix {
+      $0.began + $0.tookMs == end
+    }
+    guard let hung = ending.last(where: { $0.to == failure.peer }) else { return nil }
+    let successes = sends[hung.from][hung.to] ?? []
+    let next = successes[successes.partitioningIndex { $0.began + $0.tookMs > hung.began }...].first
+    let success = next.map { $0.began + $0.tookMs }.flatMap { $0 < end ? $0 : nil }
     return (failure.at - hung.tookMs, success.map { failure.at - (end - $0) })
   }
 

@@ -4,7 +4,7 @@ package import Primitives
 /// The member list each node works with, and when it changed.
 ///
 /// Read from `healthy server list changed` lines (`DistroMapper`) and, before the first of them, from `cluster.conf`.
-package struct Membership: Sendable {
+package final class Membership {
   /// One change of a node's list of cluster members.
   package struct MemberListChange: Sendable {
     package var at: Instant
@@ -39,14 +39,14 @@ package struct Membership: Sendable {
   }
 
   /// Sets the members that a node had when its logs began.
-  package mutating func seed(_ node: NodeID, members: [String]) {
+  package func seed(_ node: NodeID, members: [String]) {
     if lists[node].isEmpty { lists[node] = members.sorted() }
     addConfigured(members, of: node)
     history.seed(node, members: members)
     countMembers()
   }
 
-  mutating func addConfigured(_ members: [String], of node: NodeID) {
+  func addConfigured(_ members: [String], of node: NodeID) {
     if !members.isEmpty { configured[node] = members }
     configuredHosts.formUnion(members.map { $0.prefix { $0 != ":" } })
   }
@@ -63,7 +63,7 @@ package struct Membership: Sendable {
       && configuredHosts.allSatisfy(isIPv4)
   }
 
-  package mutating func observe(_ event: Event, _ names: SymbolTable) {
+  package func observe(_ event: Event, _ names: SymbolTable) {
     guard event.kind == .healthyListChanged else { return }
     defer { countMembers() }
     let members = MemberList.addresses(names.text(event.name))
@@ -90,7 +90,7 @@ package struct Membership: Sendable {
   /// The largest size of any node's member list, now or in a retained change.
   package private(set) var maxMemberCount = 0
 
-  private mutating func countMembers() {
+  private func countMembers() {
     maxMemberCount = changes.reduce(lists.reduce(0) { max($0, $1.count) }) {
       max($0, $1.before, $1.after)
     }

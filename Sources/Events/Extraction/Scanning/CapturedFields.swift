@@ -194,9 +194,10 @@ package enum LoggedErrorFields {
   /// Decodes the `name=value` lines into a dictionary.
   package static func read(_ text: String) -> [String: String] {
     var fields: [String: String] = [:]
-    for line in text.split(separator: "\n") {
-      guard let separator = line.firstIndex(of: "=") else { continue }
-      fields[String(line[..<separator])] = String(line[line.index(after: separator)...])
+    for line in Array(text.utf8).split(separator: 0x0A) {
+      guard let separator = line.firstIndex(of: UInt8(ascii: "=")) else { continue }
+      fields[String(decoding: line[..<separator], as: UTF8.self)] = String(
+        decoding: line[(separator + 1)...], as: UTF8.self)
     }
     return fields
   }

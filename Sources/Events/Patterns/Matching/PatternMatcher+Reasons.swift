@@ -38,16 +38,18 @@ extension PatternMatcher {
     guard record.exists, Int(record.end) <= buffer.count else { return nil }
     let counted = tries
     defer { tries = counted }
-    let key = PatternMatcher.cacheKey(record, buffer, anyCase: anyCase)
+    // A single line has a cache of its own.
+    let hasSeveralLines = ByteSearch.find(10, in: buffer, range: record) != nil
+    let key = hasSeveralLines ? PatternMatcher.cacheKey(record, buffer, anyCase: anyCase) : nil
     var found: ReasonMatch?
-    if let cached = reasons[key] {
+    if let key, let cached = reasons[key] {
       found = cached
     } else {
       found = bestReason(in: record, of: buffer, byFrames: false, anyCase: anyCase)
       if found?.isWrapper ?? true {
         found = bestReason(in: record, of: buffer, byFrames: true, anyCase: anyCase) ?? found
       }
-      reasons[key] = .some(found)
+      if let key { reasons[key] = .some(found) }
     }
     guard let found else { return nil }
     let lineStart = Int(record.start) + found.lineOffset

@@ -50,7 +50,7 @@ struct ClockStepFinder: Sendable {
   /// Later ones are judged against offsets that lack it, so they are left for the next reading.
   private(set) var found: (node: NodeID, step: ClockStep, at: Int64)?
 
-  /// The maximum number of steps corrected in one run, each of which reads the logs again.
+  /// No step is looked for once so many are known, because each that is found reads the logs again.
   private static let maxSteps = 64
   /// The maximum number of undecided suspects; a starved node has one with nearly every other line.
   private static let maxSuspects = 256

@@ -47,6 +47,8 @@ struct SuspectedClockStep: Sendable {
   /// The same for its peers, which also log what they exchange with each other.
   private static let maxPeerRows = 4_096
   private static let maxParts = 4
+  /// How long the pairs of the other peers are awaited once one has refuted the step, in ms.
+  private static let peerWaitMs: Int64 = 60_000
 
   let node: NodeID
   let step: ClockStep
@@ -164,7 +166,11 @@ struct SuspectedClockStep: Sendable {
       if balances[pair.peer] == Self.decisivePairs { return .step }
     }
     let refuting = balances.values.count { $0 == -Self.decisivePairs }
-    return refuting == offsets.count { $0 != nil } - 1 ? .noStep : .undecided
+    if refuting == offsets.count(where: { $0 != nil }) - 1 { return .noStep }
+    // A peer that is down would keep the question open for ten minutes.
+    let hasWaited = limit >= unambiguousStart + Self.peerWaitMs
+    return hasWaited && refuting > 0 && balances.values.allSatisfy { $0 <= 0 }
+      ? .noStep : .undecided
   }
 
   /// The rows of each key for which the node has one by `limit`.
