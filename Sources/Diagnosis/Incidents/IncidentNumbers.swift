@@ -19,6 +19,9 @@ package struct IncidentNumbers: Sendable {
 
   /// The number of the incident that this one is a part of.
   package subscript(part: Incident) -> Int? {
-    part.memberIDs.lazy.compactMap { byMemberID[$0] }.first
+    if let number = part.memberIDs.lazy.compactMap({ byMemberID[$0] }).first { return number }
+    // A wrong listing can reach into a period that its request and its finding do not.
+    let ids = part.wrongListings.lazy.flatMap { [$0.cause, $0.finding] + $0.operations }
+    return ids.compactMap { $0.flatMap { byMemberID[$0] } }.first
   }
 }
