@@ -835,6 +835,9 @@ WordingScope:
   rolling:
     en: 'This report covers the time since {time}. It has older problems only while they are open.'
     zh: '本报告涵盖 {time} 以来的时间；更早的问题只保留尚未解决的。'
+  readFrom:
+    en: 'Reading began at {time}. Older tasks are unknown, and incidents can have other numbers than in the whole logs.'
+    zh: '日志从 {time} 开始读取。更早的待办事项无从得知，故障序号也可能与读取全部日志时不同。'
   older: {en: 'Older logs were skipped; use {options} to read them.', zh: '另有更早的日志未纳入；使用 {options} 可查看。'}
   ownOutputs: {en: 'Skipped, because nacoscope wrote it: {files}', zh: '由 nacoscope 写出，已忽略：{files}'}
   known: {en: 'known: {because}', zh: '已知：{because}'}

@@ -6,7 +6,7 @@ package import Primitives
 
 /// Analyses a fixed set of logs from start to end and builds the report.
 package struct BatchRun {
-  private let plan: RunOptions
+  let plan: RunOptions
   private let patterns: ExtractionPlan
   private let input: SpooledInput
   private(set) var sources: [FileSource] = []
@@ -15,11 +15,12 @@ package struct BatchRun {
   ///
   /// Kept, like `subject`, for a second pass.
   private let found: SourceDiscovery
-  private let subject: TraceSubject?
+  let subject: TraceSubject?
   /// The result of the first pass, or nil during the first pass.
   private let firstPass: FirstPassResult?
   /// By node name; a later pass need not search the logs for them again.
   private let initialMembers: [String: [String]]
+  private let servers: [NodeConfiguration]
   private let search: Facts.Search?
   /// Size of all files that are read; 0 with standard input.
   private var onDisk: Int64 = 0
@@ -60,6 +61,11 @@ package struct BatchRun {
     LogDateInference.find(of: &discovery.nodes)
     if plan.leavesOutOlder, plan.since == nil, plan.until == nil { discovery.skipOlderFiles() }
     self.init(plan, patterns, discovery, input, &probe, tracing: subject, loggingTo: eventLog)
+    guard mayReadAgain else { return }
+    var corrected = plan
+    corrected.clockSteps = ClockStepScout(servers, sources, self.patterns).steps()
+    guard !corrected.clockSteps.isEmpty else { return }
+    self = BatchRun(corrected, patterns, discovery, input, &probe, tracing: subject)
   }
 
   private init(
@@ -79,8 +85,8 @@ package struct BatchRun {
     let given = Set(plan.sources.compactMap(\.node))
     var known = firstPassResult ?? FirstPassResult()
     known.clockChanges.merge(plan.clockSteps.mapValues(ClockChange.removing)) { $1 }
-    let logs = SourceClassifier.sort(
-      &discovery, given: given, known, &probe, patterns.patterns)
+    var logs = SourceClassifier.sort(&discovery, given: given, known, &probe, patterns.patterns)
+    ReadingStart.skipOlderRecords(in: &logs, &discovery, plan)
     if discovery.nodes.allSatisfy({ $0.role == .application }) {
       // The file name of a short paste is not the name of the application.
       let isPasted =
@@ -93,6 +99,7 @@ package struct BatchRun {
     }
     var setup = TimelineSetup(plan, discovery.nodes, patterns.patterns, knownMembers: knownMembers)
     initialMembers = Dictionary(firstOf: zip(discovery.nodes.map(\.name), setup.initialMembers))
+    servers = Array(setup.nodes[..<setup.serverCount])
     setup.options.deliversAll = isShown
     for i in logs.indices {
       for step in logs[i].first?.steps ?? [] { setup.nodes[i].adjustZoneChanges(step.setting) }
@@ -113,6 +120,7 @@ package struct BatchRun {
     if plan.stopsAtUntil, let until = plan.until, !until.isRelative {
       analyzer.cutoff = (until, plan.machineZone)
     }
+    let mentions = subject.map { TraceMentions(of: [$0]) }
     for (index, node) in discovery.nodes.enumerated() {
       for log in logs[index] {
         let (stream, kind) = (log.stream, log.kind)
@@ -132,6 +140,7 @@ package struct BatchRun {
           isUserExcerpt: stream.isUserExcerpt && kind != .jvm)
         run.isOnlyLog = logs.joined().allSatisfy { $0.kind == .jvm }
         run.reader.clock = ClockChangeCorrector(log.steps)
+        if !isStandardInput { run.reader.mentions = mentions }
         run.watcher = eventLog?.watcher(node: nodeID)
         sources.append(FileSource(stream, run, input: input))
       }
@@ -247,10 +256,12 @@ package struct BatchRun {
     return report()
   }
 
-  /// A step that this pass has found, if the logs can be read again without it.
+  /// Whether the logs can be read again with a corrected clock or order.
+  private var mayReadAgain: Bool { firstPass == nil && analyzer.eventLog == nil && onDisk > 0 }
+
+  /// A step that `ClockStepScout` has missed.
   private var newClockStep: (node: NodeID, step: ClockStep)? {
-    firstPass == nil && analyzer.eventLog == nil && onDisk > 0
-      ? analyzer.timeline.newClockStep : nil
+    mayReadAgain ? analyzer.timeline.newClockStep : nil
   }
 
   private func passWithoutClockStep() -> BatchRun? {
@@ -263,8 +274,7 @@ package struct BatchRun {
 
   /// Returns a second pass if this one found logs out of order or a clock change, otherwise nil.
   private func secondPass() -> BatchRun? {
-    guard firstPass == nil, analyzer.eventLog == nil, onDisk > 0,
-      sources.allSatisfy(\.run.isOver),
+    guard mayReadAgain, sources.allSatisfy(\.run.isOver),
       let shown = FirstPassResult(sources, analyzer)
     else { return nil }
     var probe = LogKindProbe(patterns.patterns)
@@ -323,90 +333,7 @@ package struct BatchRun {
     return Progress(bytes: sources.reduce(0) { $0 + $1.run.bytes }, share: share)
   }
 
-  /// Returns the log lines and operations about the traced subject in time order, and its visibility on each node.
-  ///
-  /// For a node, those are the lines that it and its peers logged about each other. Falls back to substring matches if
-  /// no name matches exactly. Both lists are empty if nothing is traced.
-  package func traced(_ report: Facts) -> (rows: [TraceRow], timelines: [Facts.Timeline]) {
-    let state = analyzer.clusterState
-    if let node = state.servers.first(where: { nodeNames[$0] == subject?.text }) {
-      let rows = searchedRows(excluding: []) { writer in
-        guard state.servers.contains(writer) else { return [] }
-        return (writer == node ? state.servers.filter { $0 != node } : [node]).flatMap {
-          subjects(for: $0)
-        }
-      }
-      let own =
-        analyzer.lastAt.map { end in rows.filter { plan.window.contains($0.at, end: end) } } ?? rows
-      if !own.isEmpty { return (own, []) }
-    }
-    for (traceIndex, trace) in analyzer.traces.enumerated() {
-      let rows = rows(of: trace, report)
-      guard !rows.isEmpty else { continue }
-      return (rows, report.timelines.filter { $0.trace.map { $0 <= traceIndex } ?? false })
-    }
-    return ([], [])
-  }
-
-  /// The addresses by which the logs of its peers name a node.
-  private func subjects(for node: NodeID) -> [TraceSubject] {
-    analyzer.clusterState.nodeNames.addresses(of: node).flatMap { member in
-      [MemberPort.main, .raft, .sync].compactMap { TraceSubject($0.address(of: member)) }
-    }
-  }
-
-  private func rows(of trace: TraceEventCollector, _ report: Facts) -> [TraceRow] {
-    let texts = texts()
-    let written = BatchRun.merged(
-      trace.rows(nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts),
-      trace.callRows(analyzer, texts: texts))
-    let workedOut = trace.operationRows(report, beside: written)
-      .sorted { ($0.at ?? Int64.min) < ($1.at ?? Int64.min) }
-    let listed = Set(written.compactMap(\.evidence))
-    let rows = BatchRun.merged(
-      BatchRun.merged(written, workedOut), searchedRows(excluding: listed) { _ in [trace.subject] })
-    guard let end = analyzer.lastAt else { return rows }
-    return rows.filter { plan.window.contains($0.at, end: end) }
-  }
-
-  /// Merges two sorted lists of `trace` output lines by time; a line without a time stays after its predecessor.
-  private static func merged(
-    _ rows: [TraceRow], _ others: [TraceRow]
-  ) -> [TraceRow] {
-    var all: [TraceRow] = []
-    var remaining = others[...]
-    for row in rows {
-      while let next = remaining.first, let at = row.at, at > next.at ?? Int64.min {
-        all.append(remaining.removeFirst())
-      }
-      all.append(row)
-    }
-    return all + remaining
-  }
-
-  /// Returns the lines about each writer's `subjects` that produced no event, such as heartbeats, sorted by time and node.
-  ///
-  /// Lines whose `file:line` is in the given set are skipped.
-  private func searchedRows(
-    excluding listed: Set<InputText>, _ subjects: (NodeID) -> [TraceSubject]
-  ) -> [TraceRow] {
-    var search = TraceSearch(subjects: [], window: plan.window, listedLocations: listed)
-    for source in sources {
-      search.subjects = subjects(source.run.node)
-      guard !search.subjects.isEmpty else { continue }
-      var row = TraceRow()
-      row.node = InputText(nodeNames[source.run.node])
-      row.log = InputText(source.run.kind.name)
-      search.scan(
-        source.stream, row,
-        zoneMinutes: analyzer.timeline.zones(of: source.run.node).last?.minutes ?? 0,
-        ahead: Int64(analyzer.timeline.latestClock(of: source.run.node)?.applied ?? 0),
-        clock: ClockChangeCorrector(source.run.reader.clock.steps.filter(\.setting.isMeasured)))
-    }
-    return search.sorted()
-  }
-
-  private func texts() -> RecordRereader {
+  func texts() -> RecordRereader {
     var texts = RecordRereader()
     for source in sources {
       texts.add(source.run.id, files: source.stream.files, descriptors: source.descriptors)

@@ -47,8 +47,9 @@ struct TimelineSetup {
   static func configuration(of node: DiscoveredNode, id: NodeID, _ plan: RunOptions)
     -> NodeConfiguration
   {
+    let (minutes, changes) = zones(of: node.name, plan)
     var made = NodeConfiguration(
-      id: id, name: node.name, zoneMinutes: plan.zones[node.name] ?? plan.zones[""],
+      id: id, name: node.name, zoneMinutes: minutes,
       clockMilliseconds: plan.clocks[node.name], members: members(node.confFiles))
     made.likelyZone = node.zone
     made.formerZone = plan.formerZones[node.name]
@@ -57,13 +58,19 @@ struct TimelineSetup {
       made.applicationClock = ApplicationClock(probing: node.streams)
       if made.applicationClock.zone == nil { made.loggedRange = node.loggedRange }
     }
-    let changes =
-      plan.zoneChanges[node.name] ?? (plan.zones[node.name] == nil ? plan.zoneChanges[""] : nil)
-    if let changes, let first = node.streams.flatMap(\.files).compactMap(\.firstTimestamp).min() {
+    if let first = node.streams.flatMap(\.files).compactMap(\.firstTimestamp).min() {
       if let now = changes.last(where: { $0.raw <= first }) { made.zoneMinutes = now.minutes }
       made.zoneChanges = changes.filter { $0.raw > first }
     }
     return made
+  }
+
+  /// The time zone that the options give a node, in minutes east of UTC, and its changes.
+  static func zones(of node: String, _ plan: RunOptions) -> (
+    minutes: Int16?, changes: [UTCOffsetChange]
+  ) {
+    let key = plan.zones[node] == nil ? "" : node
+    return (plan.zones[key], plan.zoneChanges[node] ?? plan.zoneChanges[key] ?? [])
   }
 
   /// Parses the members in `cluster.conf`: one `ip[:port]` per line, where `#` starts a comment and `?` starts options.

@@ -9,7 +9,7 @@ extension FactsBuilder {
   /// Files were left out on purpose, because they were last written before the period of interest.
   ///
   /// `ms` is the length of that period, or nil if it is the whole span of the input. `appliesTo` says whether a log of
-  /// a node may have such files.
+  /// a node may be empty or absent only for that reason.
   package typealias AgeLimit = (ms: Int64?, appliesTo: (InputText, LogKind) -> Bool)
 
   /// Fills `gaps`, and the gaps of each log.
@@ -77,9 +77,9 @@ extension FactsBuilder {
     [LogKind.namingServer, .namingPush, .access].compactMap { log in
       let lacking = zip(facts.nodes, cluster.servers).filter { node, id in
         guard !node.logs.isEmpty, log != .namingPush || !isV1(id) else { return false }
-        if log != .access, ageLimit?.appliesTo(node.id, log) == true { return false }
         // A node without subscribers has an empty push log, but an empty access log may be one that is switched off.
         return !node.logs.contains { $0.log == log.name && (log != .access || $0.bytes > 0) }
+          && ageLimit?.appliesTo(node.id, log) != true
       }
       return lacking.isEmpty ? nil : Facts.Gap(kind: .log, nodes: lacking.map(\.0.id), log: log)
     }

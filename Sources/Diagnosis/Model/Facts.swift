@@ -119,6 +119,8 @@ package struct Facts: Sendable {
   package var filters: [Filter] = []
   /// The time that `--since` and `--until` select.
   package var askedSpan = Interval()
+  /// The time from which the logs were read, if `--since` has left out older ones.
+  package var readFrom: Int64?
   /// That time, with the problems that reach beyond it.
   package var selectedSpan = Interval()
   /// The time given with `--until`, if the logs go on after it.

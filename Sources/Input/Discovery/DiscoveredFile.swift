@@ -24,6 +24,8 @@ package struct DiscoveredFile: Hashable, Sendable {
   /// The copy in UTF-8 from before any repair, if the file needed one.
   var decodedPath: Path?
   var lineNumbers = LineNumbers()
+  /// What `StreamReader` does not read.
+  package internal(set) var skippedPrefix = SkippedPrefix()
   /// Whether the file is the export of a log platform, which is still to be split.
   var isExport = false
   /// Whether such an export is read without the others in its directory.

@@ -198,27 +198,26 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     return ends
   }
 
-  /// Skips rotated files that end before their node's time in `begins`, in local log time (ms).
+  /// Skips the rotated files of a log that end before `begin`, in local log time (ms).
   ///
-  /// Call this after the first poll and before reading. `withinFiles` also skips the older part of long files.
-  package mutating func skipFilesOlder(than begins: [String: Int64], withinFiles: Bool) {
-    for i in sets.indices {
-      guard let begin = begins[sets[i].node] else { continue }
-      sets[i].skipFilesOlder(than: begin)
-      if withinFiles { sets[i].skipRecords(before: begin) }
-    }
+  /// Call this after the first poll and before reading. The older part of the next file is skipped too, if it has
+  /// `minPrefixBytes`.
+  package mutating func skipRecords(of source: SourceID, before begin: Int64, minPrefixBytes: Int64)
+  {
+    let index = Int(source.rawValue)
+    sets[index].skipFilesOlder(than: begin)
+    sets[index].skipRecords(before: begin, minBytes: minPrefixBytes)
   }
 
-  /// The files and file prefixes that `skipFilesOlder` skipped and that still exist.
+  /// The files and file prefixes that `skipRecords` skipped and that still exist.
   package var older: [SkippedFile] {
     sets.flatMap { set in
       set.files.compactMap { file in
-        guard file.isOlder || file.skippedPrefix.bytes > 0, var place = set.location(of: file)
-        else {
-          return nil
-        }
-        if !file.isOlder { place.status.size = file.skippedPrefix.bytes }
-        return SkippedFile(node: set.node, file: place, reason: .older)
+        guard file.isOlder || file.skippedPrefix.bytes > 0, let place = set.location(of: file)
+        else { return nil }
+        return file.isOlder
+          ? SkippedFile(node: set.node, file: place, reason: .older)
+          : place.skippedPart(file.skippedPrefix, of: set.node)
       }
     }
   }

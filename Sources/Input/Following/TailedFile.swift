@@ -18,8 +18,7 @@ struct TailedFile {
   var isFinished = false
   /// Whether the file was skipped because it ends before the start time.
   private(set) var isOlder = false
-  /// The size of the prefix that was skipped because it is older than the start time.
-  private(set) var skippedPrefix: (bytes: Int64, lines: UInt32) = (0, 0)
+  private(set) var skippedPrefix = SkippedPrefix()
   var backingFiles: [BackingFile] = []
   /// The open reader, while the file is being read.
   var reader: FileReader?
@@ -69,34 +68,17 @@ struct TailedFile {
     move(to: carrier.size, in: descriptor)
   }
 
-  /// The smallest prefix worth skipping, in bytes; shorter ones are faster to read.
-  private static let minSkipBytes: Int64 = 4 << 20
-
-  /// Skips the leading records of a plain file that are older than `begin`, in local log time (ms).
-  /// - Complexity: O(bytes skipped), because lines are counted to keep later line numbers correct
-  mutating func skipRecords(before begin: Int64) {
-    guard offset == 0, let carrier = longest, let descriptor = try? OpenFile(carrier.path)
+  /// Skips the leading records of a plain file that are older than `begin`, in local log time (ms), if they have `minBytes`.
+  /// - Complexity: O(bytes skipped)
+  mutating func skipRecords(before begin: Int64, minBytes: Int64) {
+    guard offset == 0, let carrier = longest, carrier.size >= minBytes,
+      let descriptor = try? OpenFile(carrier.path)
     else { return }
-    let block = 1 << 18
-    var (older, newer) = (Int64(0), carrier.size)
-    while newer - older > block {
-      let middle = (older + newer) / 2
-      let lines = (descriptor.bytes(at: middle, count: block / 2) ?? []).split(separator: 0x0A)
-      let record = lines.dropFirst().lazy.compactMap { line -> (stamp: Int64, start: Int)? in
-        if case .server(let stamp) = LogLineKind(line) { (stamp, line.startIndex) } else { nil }
-      }.first
-      if let record, record.stamp < begin {
-        older = middle + Int64(record.start)
-      } else {
-        newer = middle
-      }
-    }
-    guard older >= TailedFile.minSkipBytes, let lines = descriptor.lines(before: older) else {
-      return
-    }
-    skippedPrefix = (older, UInt32(clamping: lines))
+    let prefix = SkippedPrefix(of: carrier.file, before: begin)
+    guard prefix.bytes >= minBytes else { return }
+    skippedPrefix = prefix
     reader = nil
-    move(to: older, in: descriptor)
+    move(to: prefix.bytes, in: descriptor)
   }
 
   private mutating func move(to place: Int64, in descriptor: OpenFile) {

@@ -72,27 +72,20 @@ struct TailedLog {
   }
 
   /// Skips rotated files that end before `begin`, in local log time (ms).
-  ///
-  /// A file ends before the next one starts. Its last timestamp is read only if that bound is too late and the file is
-  /// plain.
   mutating func skipFilesOlder(than begin: Int64) {
     for i in files.indices.dropLast() where files[i].offset == 0 {
-      guard let next = files[i + 1].firstTimestamp else { return }
-      if next >= begin {
-        guard let file = location(of: files[i]), !file.isEncoded, let end = file.lastTimestamp(),
-          end < begin
-        else { return }
-      }
-      if let carrier = files[i].longest ?? files[i].backingFiles.first {
-        files[i].markSkipped(carrier)
-      }
+      guard let next = files[i + 1].firstTimestamp,
+        let carrier = files[i].longest ?? files[i].backingFiles.first,
+        carrier.file.ends(before: begin, nextBegins: next)
+      else { return }
+      files[i].markSkipped(carrier)
     }
   }
 
-  /// Skips the records older than `begin` in the first unfinished file.
-  mutating func skipRecords(before begin: Int64) {
+  /// Skips the records older than `begin` in the first unfinished file, if they have `minBytes`.
+  mutating func skipRecords(before begin: Int64, minBytes: Int64) {
     guard key.label.isEmpty, let first = files.firstIndex(where: { !$0.isFinished }) else { return }
-    files[first].skipRecords(before: begin)
+    files[first].skipRecords(before: begin, minBytes: minBytes)
   }
 
   /// Updates the size of a modified file without checking the other files.

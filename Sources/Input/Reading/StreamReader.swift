@@ -54,7 +54,7 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     if current == nil {
       do throws(InputError) {
         current = FileReader(
-          try StreamReader.open(file), limits: limits,
+          try StreamReader.open(file), at: file.skippedPrefix.bytes, limits: limits,
           isPlain: !stripsWrappers || (!file.isEncoded && !file.isStandardInput),
           reading: file.readOptions)
       } catch {
@@ -72,7 +72,8 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     let chunk = FileChunk(
       source: source, file: UInt16(truncatingIfNeeded: index), offset: offset, count: count,
       endsFile: endsFile, fillers: reader.fillers - fillers, isUndated: file.readOptions.isUndated,
-      day: file.readOptions.isUndated && offset == 0 ? file.day : nil)
+      day: file.readOptions.isUndated && offset == 0 ? file.day : nil,
+      linesBefore: offset == file.skippedPrefix.bytes ? file.skippedPrefix.lines : 0)
     if endsFile {
       let reasons = [
         outcome.errorKind(at: reader.offset), reader.decoder?.unread.map(InputError.Kind.unread),

@@ -62,23 +62,6 @@ package final class OpenFile: Sendable {
     try? SystemCalls.bytes(number, at: offset, count: count)
   }
 
-  /// Counts the newlines before offset `end`, or returns nil on a read error.
-  func lines(before end: Int64) -> Int? {
-    let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 17, alignment: 64)
-    defer { unsafe buffer.deallocate() }
-    var (lines, offset) = (0, Int64(0))
-    while offset < end {
-      let part = unsafe UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(Int(end - offset)))
-      guard let count = try? unsafe SystemCalls.read(number, at: offset, into: part), count > 0
-      else {
-        return nil
-      }
-      lines += unsafe ByteSearch.count(0x0A, in: UnsafeRawBufferPointer(rebasing: part[..<count]))
-      offset += Int64(count)
-    }
-    return lines
-  }
-
   /// Reads up to the given number of bytes ending at offset `end`, or returns nil on a read error.
   func bytes(before end: Int64, maxCount most: Int) -> [UInt8]? {
     bytes(at: max(0, end - Int64(most)), count: Int(min(end, Int64(most))))

@@ -23,7 +23,11 @@ extension ClockChange {
 
 extension RunOptions {
   mutating func addClockStep(_ step: ClockStep, of node: String) {
-    clockSteps[node, default: []].append(step)
-    clockSteps[node]?.sort { $0.before < $1.before }
+    let known = clockSteps[node] ?? []
+    // The time of a step is given as if no earlier one had happened.
+    let later = known.filter { $0.before > step.before }.map {
+      ClockStep(before: $0.before - step.sizeMs, sizeMs: $0.sizeMs)
+    }
+    clockSteps[node] = known.dropLast(later.count) + [step] + later
   }
 }

@@ -12,6 +12,11 @@ struct LinePosition: Comparable {
 
   init(_ ref: RecordRef) { (file, line) = (ref.file, ref.line) }
 
+  /// Numbers the files as in a stream without its first `count`.
+  mutating func dropFiles(_ count: UInt16) {
+    (file, line) = file < count ? (0, 0) : (file - count, line)
+  }
+
   static func < (a: LinePosition, b: LinePosition) -> Bool { (a.file, a.line) < (b.file, b.line) }
 }
 

@@ -85,13 +85,6 @@ package struct LiveRun: ~Copyable {
     // In a local: Swift 6.3 destroys uninitialised properties when a noncopyable one is borrowed before `init` ends.
     var probe = LogKindProbe(patterns.patterns)
     let events = follow.poll()
-    var begins = given ?? plan.resumed
-    if given == nil, let lookback = plan.lookback {
-      // Applications have no saved position, because their lists are logged only when they change.
-      begins = follow.ends.mapValues { $0 - lookback }.merging(begins ?? [:]) { $1 }
-    }
-    if let begins { follow.skipFilesOlder(than: begins, withinFiles: plan.resumed != nil) }
-    self.begins = begins
     // A demultiplexed source is not a node itself; each of its writers is.
     var named = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.demultiplexedNodes)
     var logs: [String: [ClassifiedLog]] = [:]
@@ -114,10 +107,11 @@ package struct LiveRun: ~Copyable {
       }
     }
     let confFiles = follow.confFiles
-    let setup = TimelineSetup(
-      plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), patterns.patterns,
-      isLive: true,
-      begins: begins)
+    let servers = LiveRun.servers(in: logs, named: named, confFiles: confFiles)
+    let begins = given ?? LiveRun.begins(of: servers, ends: follow.ends, plan)
+    self.begins = begins
+    if let begins { follow.skipOlderRecords(than: begins, of: events, plan, &probe) }
+    let setup = TimelineSetup(plan, servers, patterns.patterns, isLive: true, begins: begins)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.probe = probe
     let search = SearchCheck.search(inFollowed: logs.sorted { $0.key < $1.key }.flatMap(\.value))

@@ -222,7 +222,7 @@ final class FileSource: @unchecked Sendable {
   private var bytes: StreamReader
 
   /// Creates a source for `stream`; `input` supplies standard input, including the bytes already read from it.
-  init(_ stream: DiscoveredStream, _ run: SourceProcessor, input: SpooledInput) {
+  init(_ stream: DiscoveredStream, _ run: SourceProcessor, input: SpooledInput?) {
     self.stream = stream
     self.run = run
     bytes = StreamReader(stream, source: run.id, input: input)

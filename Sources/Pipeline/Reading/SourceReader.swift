@@ -16,6 +16,10 @@ final class SourceReader: @unchecked Sendable {
   private var framer: RecordFramer
   var scanner: RecordScanner
   var clock = ClockChangeCorrector()
+  /// Nil unless a subject is traced.
+  var mentions: TraceMentions?
+  /// A batch that ends before this timestamp is dropped instead of matched.
+  var skipsBefore = Record.noTimestamp
   /// The approximate local time at which the next lines of a followed log without dates were written.
   var arrival: Int64? { didSet { framer.skippableMessage = [] } }
   /// The second in which the last batch ended, and the number of records in batches entirely within that second.
@@ -81,13 +85,16 @@ final class SourceReader: @unchecked Sendable {
     if !isDecided, !framer.batch.records.isEmpty { decide() }
     framer.giveBack(&scanned.batch)
     if let arrival { LogDateInference.date(&scanned.batch, near: arrival) }
+    mentions?.record(scanned.batch)
     clock.correct(&scanned.batch)
     limit(&scanned.batch)
+    if framer.coverage.total.lastTimestamp < skipsBefore { scanned.batch.removeRecords() }
     scanner.scan(scanned.batch, into: &scanned.found)
     // Corrected timestamps may be further apart than the written ones.
     if arrival == nil, clock.steps.isEmpty,
       framer.coverage.total.records > SourceReader.sampledRecords,
-      let message = scanner.skippableMessage(scanned.batch, scanned.found)
+      let message = scanner.skippableMessage(scanned.batch, scanned.found),
+      mentions?.mayOccur(in: scanned.batch.buffer[message.indices]) != true
     {
       framer.skippableMessage.replaceSubrange(0..., with: scanned.batch.buffer[message.indices])
     }

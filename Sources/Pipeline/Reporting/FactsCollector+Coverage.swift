@@ -31,6 +31,9 @@ extension FactsCollector {
   func older() -> Facts.Interval? {
     let files = skipped.filter { $0.reason == .older }.map(\.file)
     guard let first = files.compactMap(\.firstTimestamp).min() else { return nil }
+    if let readFrom {
+      return Facts.Interval(from: first, to: readFrom.milliseconds + firstZoneOffsetMs)
+    }
     // Live reports are built every few seconds, so they read the end of the newest file only.
     let last = files.filter { !$0.isEncoded }.max {
       ($0.firstTimestamp ?? 0) < ($1.firstTimestamp ?? 0)
@@ -39,17 +42,31 @@ extension FactsCollector {
     return Facts.Interval(from: first, to: ends.max() ?? first)
   }
 
+  /// The time from which all logs were read, if `--since` has left out older ones.
+  var readFrom: Instant? {
+    guard skipped.contains(where: { $0.reason == .older }) else { return nil }
+    return instant(plan.since).map { $0 - ReadingStart.lookbackMs }
+  }
+
+  /// How far the timestamps of the first node, which those of the options refer to, are ahead of UTC.
+  var firstZoneOffsetMs: Int64 {
+    Int64(analyzer.timeline.zones(of: NodeID(1)).first?.minutes ?? plan.machineZone) * 60_000
+  }
+
   /// Nil if no file was left out for its age.
   var ageLimit: FactsBuilder.AgeLimit? {
-    if let age = plan.maxFetchedAgeMs { return (ms: age, appliesTo: { _, _ in true }) }
     let older = skipped.filter { $0.reason == .older }
-    guard !older.isEmpty else { return nil }
-    func hasOlderFiles(_ node: InputText, _ log: LogKind) -> Bool {
-      older.contains {
+    let isRemote = plan.maxFetchedAgeMs != nil
+    guard isRemote || !older.isEmpty else { return nil }
+    func mayBeOnlyOlder(_ node: InputText, _ log: LogKind) -> Bool {
+      let last = older.last {
         InputText($0.node) == node && LogKind.of(fileName: $0.file.path.lastComponent.text) == log
       }
+      // An access log that was written steadily and then ends may have been switched off.
+      return log == .access ? last?.file.endsQuietly == true : isRemote || last != nil
     }
-    return (ms: plan.lookback, appliesTo: hasOlderFiles)
+    let askedMs = readFrom.map { (analyzer.lastAt ?? $0) - $0 - ReadingStart.lookbackMs }
+    return (ms: askedMs ?? plan.maxFetchedAgeMs ?? plan.lookback, appliesTo: mayBeOnlyOlder)
   }
 
   private func count(_ file: SkippedFile) -> (row: Facts.SkippedInput, errors: [InputError]) {
@@ -129,6 +146,9 @@ extension FactsCollector {
     let parted = self.skipped.map(\.file).filter { !$0.sharedFiles.isEmpty }
     let shared = parted + sources.filter(\.isLog).flatMap(\.files)
     all.files = skipped.count - parted.count
+    all.files -= self.skipped.count {
+      $0.file.skippedPrefix.bytes > 0 && $0.file.sharedFiles.isEmpty
+    }
     all.files += Set(shared.flatMap(\.sharedFiles)).count
     for source in sources where source.isLog {
       let counts = source.run.coverage.total
@@ -161,7 +181,7 @@ extension FactsCollector {
     var missing: Int64 = 0
     for (index, file) in source.numberedFiles where !file.isEncoded && !file.isStandardInput {
       let counts = source.run.coverage.files.first { Int($0.file) == index }?.counts
-      missing += max(0, file.size - (counts?.bytes ?? 0))
+      missing += max(0, file.size - file.skippedPrefix.bytes - (counts?.bytes ?? 0))
     }
     return missing
   }
@@ -201,6 +221,17 @@ extension FactsCollector {
       return row
     }
     .sorted { ($0.node, $0.file) < ($1.node, $1.file) }
+  }
+}
+
+extension DiscoveredFile {
+  /// Whether the last lines of a plain log are further apart than those of one that is written steadily.
+  fileprivate var endsQuietly: Bool {
+    let stamps = (lastBytes() ?? []).split(separator: 0x0A).compactMap { line -> Int64? in
+      if case .server(let stamp) = LogLineKind(line) { stamp } else { nil }
+    }
+    guard let first = stamps.first, let last = stamps.last else { return false }
+    return last - first >= Int64(stamps.count - 1) * Tolerance.regularPause
   }
 }
 

@@ -96,6 +96,7 @@ struct FactsCollector {
     }.sorted()
     base.unreadNodes = unreadNodes()
     base.older = older()
+    base.readFrom = readFrom?.milliseconds
     let rejected = RejectedInput(sources, isExcerpt: !base.input.isHistory)
     base.inputProblems = inputProblems(skipped.flatMap(\.errors))
     base.inputProblems += rejected.problems
@@ -384,10 +385,11 @@ extension FactsCollector {
       }
     }
     let zone = analyzer.timeline.zones(of: NodeID(1)).first
-    let minutes = Int(zone?.minutes ?? plan.machineZone)
-    let isKnown = zone.map { $0.basis != .assumed } ?? false
+    let knownMinutes = zone.flatMap { $0.basis == .assumed ? nil : Int($0.minutes) }
+    let skippedFrom = older()?.from.map { $0 - firstZoneOffsetMs }
     return Facts.LogTimeRange(
-      from: first, to: last, zoneMinutes: isKnown ? minutes : nil, offset: Int64(minutes) * 60_000)
+      from: min(first, skippedFrom ?? first), to: last, zoneMinutes: knownMinutes,
+      offset: firstZoneOffsetMs)
   }
 
   private func spans() -> [FileTimeRange] {

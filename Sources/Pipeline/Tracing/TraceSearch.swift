@@ -4,12 +4,10 @@ import Input
 import Outputs
 import Primitives
 
-/// Searches all records for lines about the traced subject that produced no event: routine lines and unmatched ones.
+/// Makes rows of the lines about the traced subject that produced no event: routine lines and unmatched ones.
 ///
 /// Repeated lines, mainly heartbeats, are collapsed into one row with a count.
 struct TraceSearch {
-  /// A record is shown if it matches any of these.
-  var subjects: [TraceSubject]
   let window: TimeWindow
   private(set) var rows: [TraceRow] = []
   /// The number of `trace` output lines dropped because of `TraceEventCollector.maxRows`.
@@ -23,85 +21,69 @@ struct TraceSearch {
   /// Clients read a list every 10 s.
   private static let maxGapMs: Int64 = 30_000
 
-  /// A series of similar lines, of which only the first is stored in `rows`.
+  /// A series of similar lines, with the row of the first.
   private struct RepeatedLines {
-    var rowIndex: Int
+    var row: TraceRow
+    let first: RecordRef
     var count = 1
     /// The timestamp of the last line, as written.
     var last: Int64
   }
 
-  /// Reads a stream again and adds rows for the records that match the subject.
+  /// Adds the rows for the mentions in one stream.
   ///
   /// `template` supplies the node and log of each row, `ahead` is the node's clock offset in ms, and `clock` removes
   /// its steps.
-  /// - Complexity: O(bytes)
-  mutating func scan(
-    _ stream: DiscoveredStream, _ template: TraceRow, zoneMinutes: Int16, ahead: Int64,
-    clock: ClockChangeCorrector
+  mutating func add(
+    _ mentions: [TraceMentions.Mention], in stream: DiscoveredStream, _ template: TraceRow,
+    zoneMinutes: Int16, ahead: Int64, clock: ClockChangeCorrector
   ) {
-    guard !stream.files.contains(where: \.isStandardInput) else { return }
-    var count = 0
-    var runs: [String: RepeatedLines] = [:]
+    var runs: [RepeatedLines] = []
+    var runByKind: [UInt64: Int] = [:]
     var clock = clock
-    RawRecordReader.read(stream) { batch in
-      unsafe batch.buffer.withUnsafeBytes { buffer in
-        for record in batch.records {
-          if record.timestamp != Record.noTimestamp { clock.advance(to: record) }
-          guard subjects.contains(where: { unsafe $0.isIn(record, buffer) }) else {
-            continue
-          }
-          var row = template
-          if record.timestamp != Record.noTimestamp {
-            let zone = record.zoneMinutes == Record.noZone ? zoneMinutes : record.zoneMinutes
-            let at = record.timestamp + clock.shift - Int64(zone) * 60_000 - ahead
-            guard window.contains(Instant(at), local: record.timestamp) else { continue }
-            row.at = at
-          }
-          let (file, line) = stream.files[Int(record.ref.file)].place(of: record.ref.line)
-          row.evidence = "\(file):\(line)"
-          if let place = row.evidence, listedLocations.contains(place) { continue }
-          let bytes = unsafe buffer[record.bytes.indices]
-          let kind = TraceSearch.kind(row.setText(unsafe Array(bytes)))
-          if record.timestamp != Record.noTimestamp, var run = runs[kind],
-            record.timestamp - run.last <= TraceSearch.maxGapMs
-          {
-            run.count += 1
-            run.last = max(run.last, record.timestamp)
-            runs[kind] = run
-            continue
-          }
-          if let run = runs.removeValue(forKey: kind) { self.count(run) }
-          count += 1
-          guard count <= TraceEventCollector.maxRows else { continue }
-          runs[kind] = RepeatedLines(rowIndex: rows.count, last: record.timestamp)
-          rows.append(row)
-        }
+    for mention in mentions {
+      let record = mention.record
+      var row = template
+      if record.timestamp != Record.noTimestamp {
+        clock.advance(to: record)
+        let zone = record.zoneMinutes == Record.noZone ? zoneMinutes : record.zoneMinutes
+        let at = record.timestamp + clock.shift - Int64(zone) * 60_000 - ahead
+        guard window.contains(Instant(at), local: record.timestamp) else { continue }
+        row.at = at
       }
-      return true
+      let (file, line) = stream.files[Int(record.ref.file)].place(of: record.ref.line)
+      row.evidence = "\(file):\(line)"
+      if let place = row.evidence, listedLocations.contains(place) { continue }
+      if row.at != nil, let index = runByKind[mention.kind],
+        record.timestamp - TraceSearch.maxGapMs <= runs[index].last
+      {
+        runs[index].count += 1
+        runs[index].last = max(runs[index].last, record.timestamp)
+      } else if runs.count < TraceEventCollector.maxRows {
+        runByKind[mention.kind] = runs.count
+        runs.append(RepeatedLines(row: row, first: record.ref, last: record.timestamp))
+      } else {
+        runByKind[mention.kind] = nil
+        dropped += 1
+      }
     }
-    for run in runs.values { self.count(run) }
-    dropped += max(0, count - TraceEventCollector.maxRows)
+    append(runs, from: stream)
   }
 
-  /// Prefixes the output line for a series of similar log lines with their count and end time.
-  private mutating func count(_ run: RepeatedLines) {
-    guard run.count > 1 else { return }
-    let until = RFC3339.text(run.last).dropFirst(11).prefix(8)
-    let says = rows[run.rowIndex].says
-    rows[run.rowIndex].says =
-      WordingTrace.repeated(count: run.count, says: says, until: String(until)).message
-  }
-
-  /// Returns a key for grouping similar lines: a request's method, path and status, or else the start of the line
-  /// without digits.
-  private static func kind(_ line: String) -> String {
-    let parts = line.split(separator: "\"", maxSplits: 2, omittingEmptySubsequences: false)
-    if parts.count == 3, parts[1].hasSuffix("HTTP/1.1") || parts[1].hasSuffix("HTTP/1.0") {
-      return "\(parts[1].prefix { $0 != "?" }) \(parts[2].prefix(4))"
+  /// Quotes the first line of each series, with their count and end time if there are more.
+  private mutating func append(_ runs: [RepeatedLines], from stream: DiscoveredStream) {
+    guard let source = runs.first?.first.source else { return }
+    var texts = RecordRereader()
+    texts.add(source, files: stream.files)
+    for (run, text) in zip(runs, texts.read(runs.map(\.first))) {
+      var row = run.row
+      row.setText(text ?? [])
+      if run.count > 1 {
+        let until = String(RFC3339.text(run.last).dropFirst(11).prefix(8))
+        row.says = WordingTrace.repeated(count: run.count, says: row.says, until: until).message
+      }
+      rows.append(row)
     }
-    return String(line.prefix(60).filter { !$0.isNumber })
-      + (line.hasSuffix("false") ? " failed" : "")
   }
 
   /// Returns the `trace` output lines sorted by time and node, up to the limit, followed by a count of any omitted
@@ -135,20 +117,22 @@ extension TraceRow {
     return row
   }
 
-  /// Sets the row's text and written timestamp from the first line of a record, and returns the text.
-  @discardableResult
-  mutating func setText(_ record: [UInt8]) -> String {
-    let line = RecordExcerpt.text(record.span, limit: TraceEventCollector.longest).text.prefix {
-      $0 != "\n"
+  /// Sets the row's text and written timestamp from the first line of a record.
+  mutating func setText(_ record: [UInt8]) {
+    let text = RecordExcerpt.text(record.span, limit: TraceEventCollector.longest).text
+    written = InputText(Facts.Evidence.timestamp(text))
+    says = Message(String(decoding: Self.message(of: Array(text.utf8)[...]), as: UTF8.self))
+  }
+
+  /// The first line of a record, without the date and time at its start.
+  static func message(of record: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    var line = record[..<(record.firstIndex(of: 0x0A) ?? record.endIndex)]
+    if line.last == 0x0D { line.removeLast() }
+    guard line.first?.isDigit == true, line.dropFirst(4).first == UInt8(ascii: "-") else {
+      return line
     }
-    let isDated = line.first?.isNumber == true && line.dropFirst(4).first == "-"
     // Spring Boot 3 writes an offset after the milliseconds.
-    let rest =
-      line.dropFirst(10).first == "T"
-      ? line.drop { $0 != " " }.drop { $0 == " " } : line.dropFirst(24)
-    let message = String(isDated ? rest : line)
-    written = InputText(Facts.Evidence.timestamp(String(line)))
-    says = Message(message)
-    return message
+    return line.dropFirst(10).first == UInt8(ascii: "T")
+      ? line.drop { $0 != 0x20 }.drop { $0 == 0x20 } : line.dropFirst(24)
   }
 }

@@ -55,6 +55,13 @@ package struct TraceSubject: Sendable {
   /// The same subject with substring matching, used if no name matches exactly.
   var asPart: TraceSubject { TraceSubject(text, isPart: true) }
 
+  /// Texts of which a record that mentions the subject has one, if ASCII letters are compared in any case.
+  var literals: [String] {
+    let name =
+      address == nil ? text : String(text.prefix(upTo: text.lastIndex(of: ":") ?? text.endIndex))
+    return [name, name.lowercased()].distinct
+  }
+
   /// Whether a record's text or timestamp matches the subject.
   func isIn(_ record: Record, _ buffer: UnsafeRawBufferPointer) -> Bool {
     if let moment {

@@ -32,6 +32,8 @@ package struct ScopeNotes: SectionBuilder {
     }
     if facts.isRolling, let from = facts.span.from {
       sentences.append(words(WordingScope.rolling(time: clock.second(from))))
+    } else if let from = facts.readFrom {
+      sentences.append(words(WordingScope.readFrom(time: clock.second(from))))
     } else if let from = facts.older?.from, let to = facts.older?.to {
       // The end must be after the last record, even if there is only one.
       let until = TimeFormatter.dateAndTime(to + CivilCalendar.second)

@@ -2,6 +2,7 @@ import Arguments
 import Console
 import Following
 import Outputs
+import Pipeline
 import Remote
 
 /// Selects the settings of the modules that fetch and follow logs.
@@ -31,7 +32,7 @@ extension Options {
     return settings
   }
 
-  /// The maximum age of files to fetch, in minutes: enough to cover `--since`, or six hours by default.
+  /// The maximum age of files to fetch, in minutes: enough for all that `--since` reads, or six hours by default.
   private func remoteMinutes(now: Int64) -> Int64 {
     // The logs may be written in any zone, unless one is given for all.
     let isGiven = zones.contains { $0.node == nil }
@@ -44,6 +45,6 @@ extension Options {
       case .timeOfDay: 86_400_000
       case nil: 0
       }
-    return max(0, back) / 60_000 + (since == nil ? 360 : 1)
+    return max(0, back) / 60_000 + (since == nil ? 360 : ReadingStart.lookbackMs / 60_000 + 1)
   }
 }

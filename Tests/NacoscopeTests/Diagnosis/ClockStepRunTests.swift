@@ -1,9 +1,11 @@
+import Events
 import Foundation
 import Input
 import Outputs
-import Pipeline
 import Primitives
 import Testing
+
+@testable import Pipeline
 
 @Suite("A step of a clock is corrected and reported once")
 struct ClockStepRunTests {
@@ -38,6 +40,7 @@ struct ClockStepRunTests {
       }
       for node in 1...3 {
         if second % 3 == 1 {
+          add(node, "plugin-control-connection", 0, "Connection check task start")
           add(
             node, "plugin-control-connection", 0,
             "ConnectionMetrics, totalCount = 2, detail = {long_connection=2, long_polling=0}")
@@ -96,6 +99,19 @@ struct ClockStepRunTests {
       let next = (steps[0].second...).first { $0 % 3 == 1 } ?? 0
       let written = Self.stamp(next * 1_000 + steps[0].sizeMs)
       #expect(report.evidence.all.contains { $0.written == written })
+    }
+  }
+
+  @Test("before the analysis begins, so that it reads the logs once")
+  func scouted() throws {
+    let steps = [
+      Step(node: 3, second: 100, sizeMs: 45_000), Step(node: 3, second: 400, sizeMs: -45_000),
+    ]
+    try ScratchDirectory.with { folder in
+      try write(0..<600, steps, to: folder)
+      var run = BatchRun(plan(folder), Analysis.patterns)
+      #expect(run.plan.clockSteps["node3"]?.map(\.sizeMs) == [45_000, -45_000])
+      check(run.run(), steps)
     }
   }
 

@@ -141,9 +141,9 @@ struct RemoteTests {
     try FakeHosts.with { hosts in
       try hosts.shell("find node1 -type f -exec touch -d '9 hours ago' {} +")
       #expect(try hosts.run(["ssh://node1"]).err.contains("an earlier --since fetches older ones"))
-      #expect(try hosts.report(["ssh://node1", "--since", "8h"]).json.all("nodes", "id") == [])
+      #expect(try hosts.report(["ssh://node1", "--since", "7h"]).json.all("nodes", "id") == [])
       #expect(
-        try hosts.report(["ssh://node1", "--since", "10h"]).json.all("nodes", "id") == ["node1"])
+        try hosts.report(["ssh://node1", "--since", "510m"]).json.all("nodes", "id") == ["node1"])
     }
   }
 

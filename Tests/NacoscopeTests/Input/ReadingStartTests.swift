@@ -1,0 +1,96 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite("--since reads from an hour before its period")
+struct ReadingStartTests {
+  /// A record in each log every minute, from midnight until `hours` later by the node's clock, in the zone `+0800`.
+  private func write(node: Int, hours: Int = 12, west: Int = 0, to folder: URL) throws {
+    var (naming, access) = ("", "")
+    for minute in (west * 60)..<(hours * 60) {
+      let time = String(format: "%02d:%02d:00", minute / 60 - west, minute % 60)
+      naming += "2026-11-23 \(time),000 INFO Client connection 10.0.\(minute / 60).\(minute % 60)"
+      naming += ":8080#true connect\n"
+      access +=
+        "10.0.1.1 - - [23/Nov/2026:\(time) +0\(8 - west)00] \"GET /nacos/ HTTP/1.1\" 200 2 1"
+      access += " curl/7.88.1 -\n"
+    }
+    let place = folder.appendingPathComponent("node\(node)")
+    try FileManager.default.createDirectory(at: place, withIntermediateDirectories: true)
+    try Data(naming.utf8).write(to: place.appendingPathComponent("naming-server.log"))
+    try Data(access.utf8).write(to: place.appendingPathComponent("access_log.2026-11-23.log"))
+    try Data().write(to: place.appendingPathComponent("naming-push.log"))
+  }
+
+  /// The first time that was read from each node, as UTC.
+  private func begins(in report: String) throws -> [String] {
+    let json = try #require(JSONSerialization.jsonObject(with: Data(report.utf8)) as? [String: Any])
+    return (json["nodes"] as? [[String: Any]] ?? []).map { node in
+      let spans = (node["logs"] as? [[String: Any]] ?? []).map { $0["span"] as? [String: Any] }
+      return String(
+        (spans.compactMap { $0?["from"] as? String }.min() ?? "").dropFirst(11).prefix(5))
+    }
+  }
+
+  @Test(
+    "in every form of the time, also on a node that writes another zone",
+    arguments: ["59m", "11:00", "2026-11-23 11:00", "2026-11-23T03:00:00Z"])
+  func forms(since: String) throws {
+    try ScratchDirectory.with { folder in
+      try write(node: 1, to: folder)
+      try write(node: 2, west: 8, to: folder)
+      let answer = try ToolRunner.run([folder.path, "--since", since, "--format", "json"])
+      #expect(try begins(in: answer.out) == ["02:00", "02:00"])
+      #expect(answer.status == 0, "\(answer.err)")
+    }
+  }
+
+  @Test("the answer says where reading began, and lines keep their numbers")
+  func answer() throws {
+    try ScratchDirectory.with { folder in
+      try write(node: 1, to: folder)
+      let text = try ToolRunner.run([folder.path, "--since", "11:00", "--format", "md"]).out
+      #expect(
+        text.contains(/Reading began at [-0-9 ]*10:00:00\. Older tasks are unknown/), "\(text)")
+      let trace = try ToolRunner.run(["trace", "10.0.11.30:8080", folder.path, "--since", "11:00"])
+      #expect(trace.out.contains("naming-server.log:691"), "\(trace.out)")
+      let whole = try ToolRunner.run([folder.path, "--since", "00:30"]).out
+      #expect(!whole.contains("Reading began"))
+    }
+  }
+
+  @Test("a node whose logs end before that keeps their last hour, and prevents the all-clear")
+  func endedNode() throws {
+    try ScratchDirectory.with { folder in
+      try write(node: 1, to: folder)
+      try write(node: 2, hours: 4, to: folder)
+      let words = [folder.path, "--since", "2026-11-23T03:00:00Z"]
+      #expect(
+        try begins(in: ToolRunner.run(words + ["--format", "json"]).out) == ["02:00", "18:59"])
+      let answer = try ToolRunner.run(words + ["--brief"]).out
+      #expect(!answer.contains("✓") && answer.contains("node2"), "\(answer)")
+    }
+  }
+
+  @Test("a period after the logs is refused with their whole time")
+  func afterTheLogs() throws {
+    try ScratchDirectory.with { folder in
+      try write(node: 1, to: folder)
+      let answer = try ToolRunner.run([folder.path, "--since", "2030-01-01"])
+      #expect(answer.status == 64 && answer.err.contains("2026-11-23 00:00:00"), "\(answer.err)")
+    }
+  }
+
+  @Test("follow begins at the same time")
+  func follow() throws {
+    try ScratchDirectory.with { folder in
+      let logs = folder.appendingPathComponent("logs")
+      try write(node: 1, to: logs)
+      let file = folder.appendingPathComponent("report.json").path
+      _ = try ToolRunner.run([
+        "follow", logs.path, "--since", "59m", "--until-idle", "0", "-o", file,
+      ])
+      #expect(try begins(in: String(contentsOfFile: file, encoding: .utf8)) == ["02:00"])
+    }
+  }
+}
