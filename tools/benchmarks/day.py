@@ -2,11 +2,13 @@
 """Generates hours of a real cluster's logs, and measures their analysis beside ripgrep.
 
     day.py --corpus 3.0.3 --generate OUT       only writes the logs
+    day.py --capture SET/VERSION/NAME --hours 6 --generate OUT       the same for another capture
     day.py --baseline PROGRAM                  prints a markdown table, with another build in pairs
     day.py --corpus 2.5.1 --tenfold 2.5.1      also measures ten days, and exits with 1 if they take over 11 times as long
 
 Each corpus but `wide` repeats a whole capture of Tests/accuracy/captures until the hours are covered. In each round, the pods that start
-or stop get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
+or stop get new addresses and connections. A clock that was set forward is set back in the next round. Logs rotate at midnight.
+The same arguments give the same bytes.
 `wide` is one capture with a hundred times its pods (widen.py). It is always compared with a tenth of that width, with the same limit.
 The logs are written to TMPDIR: `wide` and a day of 3.0.3 or of five nodes need up to 3 GB, and the other corpora 0.5 GB each.
 """
@@ -20,7 +22,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from dataclasses import astuple, dataclass
+from dataclasses import astuple, dataclass, field
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
@@ -32,6 +34,7 @@ import measure  # noqa: E402
 import widen  # noqa: E402
 
 from Tests.accuracy.scoring import archives  # noqa: E402
+from Tests.accuracy.scoring.truth.capture import Capture  # noqa: E402
 
 LOGBACK, ACCESS, GC = "%Y-%m-%d %H:%M:%S", "[%d/%b/%Y:%H:%M:%S", "[%Y-%m-%dT%H:%M:%S"
 SPRING = "%Y-%m-%dT%H:%M:%S"
@@ -65,6 +68,8 @@ class Sample:
     length: timedelta
     pods: list[str]
     files: dict[Path, str]
+    # For a node whose clock was set forward: a time that it skipped, and the length of the step.
+    steps: dict[str, tuple[datetime, timedelta]] = field(default_factory=dict)
 
 
 @dataclass
@@ -98,6 +103,10 @@ def lines_until(end: datetime, log: str) -> str:
     return log[: log.rfind("\n") + 1]
 
 
+def local_time(milliseconds: int) -> datetime:
+    return datetime.fromtimestamp(milliseconds // 1000, LOG_ZONE).replace(tzinfo=None)
+
+
 def read_sample(capture: str) -> Sample:
     folder = archives.unpack(ROOT, capture)
     times, pods = {}, set()
@@ -105,15 +114,24 @@ def read_sample(capture: str) -> Sample:
         if fact.get("op") in POD_CHANGES and fact["instance"].startswith(POD_NETWORK):
             pods.add(fact["instance"].partition(":")[0])
         elif fact.get("op") in ("logs-begin", "logs-end"):
-            times[fact["op"]] = datetime.fromtimestamp(fact["t"] // 1000, LOG_ZONE).replace(tzinfo=None)
+            times[fact["op"]] = local_time(fact["t"])
     begin, end = times["logs-begin"], times["logs-end"]
+    steps = {
+        node: (local_time(step.moment + step.length_ms // 2), timedelta(milliseconds=step.length_ms))
+        for node, step in Capture(folder).clock_steps.items()
+    }
+
+    def end_of(file: Path) -> datetime:
+        node = file.relative_to(folder).parts[0]
+        return end + steps[node][1] if node in steps else end
+
     files = {}
     for file in sorted([*folder.glob("node*/conf/*"), *folder.glob("node*/**/*.log")]):
         text = file.read_bytes().decode("latin-1")
-        files[file.relative_to(folder)] = lines_until(end, text) if file.suffix == ".log" else text
+        files[file.relative_to(folder)] = lines_until(end_of(file), text) if file.suffix == ".log" else text
     for file in folder.glob("node*/nacos_gc.log"):
-        files[file.relative_to(folder)] = gc_log(file.parent, begin, end)
-    return Sample(begin, end - begin, sorted(pods), files)
+        files[file.relative_to(folder)] = gc_log(file.parent, begin, end_of(file))
+    return Sample(begin, end - begin, sorted(pods), files, steps)
 
 
 def in_round(value: str, number: int, shift: timedelta) -> str:
@@ -125,6 +143,15 @@ def in_round(value: str, number: int, shift: timedelta) -> str:
         return str(int(value) + shift // timedelta(milliseconds=1))
     form = format_of(value)
     return (datetime.strptime(value, form) + shift).strftime(form)
+
+
+def stepped_back(value: str, skipped: datetime, length: timedelta) -> str:
+    """The timestamp of a clock that begins ahead, and is set back where that of the capture was set forward."""
+    if "." in value or value.isdigit():
+        return value
+    form = format_of(value)
+    time = datetime.strptime(value, form)
+    return (time + length if time < skipped else time - length).strftime(form)
 
 
 def write_settings(sample: Sample, folder: Path) -> None:
@@ -143,10 +170,16 @@ def rounds_of(sample: Sample, count: int, earlier: timedelta = timedelta()) -> I
     for number in range(count):
         shift = sample.length * number - earlier
         current = {value: in_round(value, number, shift) for value in values}
+        of_node = {
+            node: {value: in_round(stepped_back(value, *step), number, shift) for value in values}
+            for node, step in sample.steps.items()
+            if number % 2
+        }
         texts: dict[Path, str] = {}
         for name, parts in logs.items():
             filled = parts.copy()
-            filled[1::2] = [current[value] for value in parts[1::2]]
+            own = of_node.get(name.parts[0], current)
+            filled[1::2] = [own[value] for value in parts[1::2]]
             target = name.with_name(f"access_log.{(sample.begin + shift).date()}.log") if "access" in name.name else name
             texts[target] = texts.get(target, "") + "".join(filled)
         yield sample.begin + shift, texts
@@ -244,6 +277,7 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--corpus", choices=CORPORA, nargs="+", default=list(CORPORA), help="default: all")
     parser.add_argument("--generate", type=Path, metavar="DIR", help="only write the logs of one corpus, into a new directory")
+    parser.add_argument("--capture", help="with --generate and --hours, repeat this capture instead of a corpus")
     parser.add_argument("--hours", type=float, help="default: 24, or 10 for faults")
     parser.add_argument("--tenfold", choices=CORPORA, nargs="+", default=[], help="also measure ten times the hours of these corpora")
     parser.add_argument("--also", nargs=2, action="append", default=[], metavar=("NAME", "DIR"), help="add a row for existing logs")
@@ -256,7 +290,9 @@ def parse_arguments() -> argparse.Namespace:
         parser.error("--rounds and --hours must be positive")
     if not set(args.tenfold) <= set(args.corpus):
         parser.error("--tenfold names a corpus that --corpus leaves out")
-    if args.generate and len(args.corpus) != 1:
+    if args.capture and not (args.generate and args.hours):
+        parser.error("--capture needs --generate and --hours")
+    if args.generate and not args.capture and len(args.corpus) != 1:
         parser.error("--generate needs exactly one --corpus")
     if args.generate and args.generate.exists():
         parser.error(f"{args.generate} exists, and the logs would be appended to")
@@ -266,7 +302,7 @@ def parse_arguments() -> argparse.Namespace:
 def main() -> None:
     args = parse_arguments()
     if args.generate:
-        corpus = CORPORA[args.corpus[0]]
+        corpus = Corpus(args.capture) if args.capture else CORPORA[args.corpus[0]]
         generate(corpus, args.generate, args.hours or corpus.hours)
         return
     rows, failures = [], []
