@@ -3,7 +3,7 @@
 from . import (
     agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
     habits, harm, kept, kubernetes, laws, messages, outages, outside, pager, parts, present_state,
-    questions, releases, replay, report, same_answer, short_answer, stepped_replay, tables, traps,
+    questions, releases, replay, report, same_answer, short_answer, since, stepped_replay, tables, traps,
     unhealthy, unread, without, wrapped,
 )
 from .api import followed
@@ -32,6 +32,7 @@ SCORERS: dict[str, Scorer] = {
     "without": without.score,
     "parts": parts.score,
     "laws": laws.score,
+    "since": since.score,
     "all-clear": all_clear.score,
     "unread": unread.score,
     "deliveries": deliveries.score,
