@@ -16,6 +16,7 @@ package struct LogRedactor {
   /// Returns the records that this chunk completes, redacted.
   package mutating func redact(_ chunk: [UInt8], isLast: Bool) -> [UInt8] {
     var output: [UInt8] = []
+    output.reserveCapacity(record.count + line.count + chunk.count)
     var start = 0
     while let end = ByteSearch.find(0x0A, in: chunk.span, from: start) {
       line += chunk[start...end]
@@ -29,7 +30,7 @@ package struct LogRedactor {
   }
 
   private mutating func finishLine(into output: inout [UInt8]) {
-    let startsRecord = line.starts(with: "{\"".utf8) || LogLineKind(line[...]) != .nothing
+    let startsRecord = line.starts(with: "{\"".utf8) || LogLineKind.isKnown(line[...])
     if startsRecord || record.count > LogRedactor.maximumBytes { finishRecord(into: &output) }
     record += line
     line.removeAll(keepingCapacity: true)

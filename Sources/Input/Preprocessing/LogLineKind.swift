@@ -31,6 +31,12 @@ package enum LogLineKind: Equatable, Sendable {
     }
   }
 
+  /// Whether the kind of `line` is other than `nothing`, without the cost of finding out which.
+  static func isKnown(_ line: ArraySlice<UInt8>) -> Bool {
+    // Nacos writes an empty line after each record.
+    line.count > 2 && (stamp(line) != nil || LogLineKind(line) != .nothing)
+  }
+
   /// The timestamp of a server's or a client's line.
   var timestamp: Int64? {
     switch self {

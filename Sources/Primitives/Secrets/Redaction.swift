@@ -96,6 +96,11 @@ struct PackedKeySuffix: ExpressibleByStringLiteral {
     mask = mask << 8 | 0xFF
   }
 
+  /// The byte at this distance from the last one, or nil if the name is shorter.
+  func byte(fromEnd distance: Int) -> UInt8? {
+    mask >> (8 * distance) == 0 ? nil : UInt8(truncatingIfNeeded: bytes >> (8 * distance))
+  }
+
   /// Whether the name ends with `other`.
   func ends(with other: PackedKeySuffix) -> Bool { bytes & other.mask == other.bytes }
 

@@ -19,6 +19,9 @@ enum SecretNames {
     "signkey", "requirepass", "masterauth", "redis.auth", "redisauth",
   ]
 
+  /// Every name whose value can be a secret in some context.
+  static let all = whole + ends + parameters.map(\.name) + [.auth, .data, .value]
+
   /// The Chinese words for password, passphrase, token and key.
   static let chinese = ["密码", "口令", "令牌", "密钥"].map { Array($0.utf8) }
 
@@ -52,12 +55,14 @@ enum SecretNames {
 
   /// Returns the kind of secret that may follow `word` in prose, as in `with password summerrain failed`.
   static func keywordKind(_ word: String) -> KeywordKind? {
-    if ["password", "passwd", "passphrase", "passcode", "pwd"].contains(where: word.hasSuffix) {
-      return .password
-    }
-    let tokens = ["token", "secret", "credential", "credentials", "secretkey", "accesskey"]
-    return tokens.contains(where: word.hasSuffix) ? .token : nil
+    if passwordWords.contains(where: word.hasSuffix) { return .password }
+    return tokenWords.contains(where: word.hasSuffix) ? .token : nil
   }
+
+  static let passwordWords = ["password", "passwd", "passphrase", "passcode", "pwd"]
+  static let tokenWords = [
+    "token", "secret", "credential", "credentials", "secretkey", "accesskey",
+  ]
 
   /// The kind of secret that a keyword in prose introduces.
   enum KeywordKind {

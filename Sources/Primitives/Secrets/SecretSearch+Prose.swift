@@ -138,7 +138,7 @@ extension SecretSearch {
     return isCoded || has("bearer", i) || SecretSearch.looksRandom(value) ? start..<end : nil
   }
 
-  private static let schemes: [StaticString] = ["basic", "bearer", "digest", "negotiate", "ntlm"]
+  static let schemes: [StaticString] = ["basic", "bearer", "digest", "negotiate", "ntlm"]
 
   /// Returns the end of an authentication parameter list such as `Digest username="nacos", response="x"`.
   ///

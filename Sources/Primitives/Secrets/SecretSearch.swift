@@ -12,27 +12,24 @@ struct SecretSearch {
   }
 
   /// Returns the non-overlapping ranges of all secrets, in order.
-  func found() -> [Range<Int>] {
+  func found() -> [Range<Int>] { found(trying: nextTrigger) }
+
+  /// The same, looking only at the indices that `next` gives: each is the first to try from its argument on.
+  func found(trying next: (Int) -> Int) -> [Range<Int>] {
     var found: [Range<Int>] = []
-    var i = 0
+    var i = next(0)
     while i < bytes.count {
-      // Most bytes cannot introduce a secret, except at the start of a line.
-      guard
-        SecretSearch.triggerBytes[Int(bytes[i])] || i == 0 || bytes[i - 1] == 0x0A,
-        let range = secret(i, after: found.last?.upperBound)
-      else {
-        i += 1
-        continue
-      }
-      found.append(range)
-      i = max(i + 1, range.upperBound)
+      let range = secret(i, after: found.last?.upperBound)
+      if let range { found.append(range) }
+      i = next(max(i + 1, range?.upperBound ?? 0))
     }
     return found
   }
 
   /// Returns the secret introduced by the byte at `i`, if any.
   ///
-  /// `last` is the end of the previous secret, which must not be treated as a keyword.
+  /// `last` is the end of the previous secret, which must not be treated as a keyword. `nextTrigger` must stop at each
+  /// index for which this finds a secret.
   private func secret(_ i: Int, after last: Int?) -> Range<Int>? {
     if i == 0 || bytes[i - 1] == 0x0A, let line = keyLine(i) { return line }
     return switch bytes[i] {
@@ -53,15 +50,6 @@ struct SecretSearch {
     default: nil
     }
   }
-
-  /// A lookup table of the bytes that can introduce a secret in the middle of a line.
-  private static let triggerBytes: [Bool] = {
-    var announces = Array(repeating: false, count: 256)
-    for byte in "=:> +-$/@BbDdNneALgx".utf8 { announces[Int(byte)] = true }
-    // Lead bytes of the Chinese keywords and the full-width colon.
-    for byte in [0xE4, 0xE5, 0xEF] { announces[byte] = true }
-    return announces
-  }()
 
   /// Whether no letter or digit precedes index `i`.
   func isWordStart(_ i: Int) -> Bool {
@@ -120,7 +108,7 @@ extension SecretSearch {
   }
 
   /// The API key prefixes of Amazon, Aliyun, Tencent, GitHub, GitLab and Slack.
-  private static let marks = [
+  static let marks = [
     "AKIA", "ASIA", "LTAI", "AKID", "ghp_", "github_pat_", "glpat-", "xoxb-", "xoxp-",
   ]
 
@@ -236,13 +224,12 @@ extension SecretSearch {
       let end = end(query + 5) { $0.isKeyCharacter }
       return end > query + 5 ? query + 5..<end : nil
     }
-    guard
-      let path = ["/services/T", "/bot/v2/hook/", "/bot/hook/"].first(where: {
-        bytes[i...].starts(with: $0.utf8)
-      })
+    guard let path = SecretSearch.webhookPaths.first(where: { bytes[i...].starts(with: $0.utf8) })
     else { return nil }
     let start = path.hasSuffix("T") ? i + path.utf8.count - 1 : i + path.utf8.count
     let end = end(start) { $0.isKeyCharacter || $0 == UInt8(ascii: "/") }
     return end - start >= 10 ? start..<end : nil
   }
+
+  static let webhookPaths = ["/services/T", "/bot/v2/hook/", "/bot/hook/"]
 }

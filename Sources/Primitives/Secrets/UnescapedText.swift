@@ -8,11 +8,8 @@
 struct UnescapedText {
   /// The bytes without any encoding.
   private(set) var bytes: [UInt8]
-  /// The original offset of each byte, followed by the original length; empty if nothing was encoded.
-  private var starts: [Int] = []
-  /// The encoding depth of each byte; empty if nothing was encoded.
-  private var levels: [EncodingDepth] = []
-  private let writtenCount: Int
+  /// The escapes of each kind that the text had, in the order in which the kinds were decoded.
+  private var passes: [[Replacement]] = []
 
   /// The number of nested percent escapes and backslash escapes that were decoded to get a byte.
   struct EncodingDepth: Equatable {
@@ -22,68 +19,79 @@ struct UnescapedText {
 
   init(_ written: [UInt8]) {
     bytes = written
-    writtenCount = written.count
-    if written.contains(UInt8(ascii: "%")) {
-      decode(\.percent, UnescapedText.percentEscape)
+    decode(after: "%", UnescapedText.percentEscape)
+    decode(after: "\\", UnescapedText.backslashEscape)
+    if ByteSearch.find(UInt8(ascii: ";"), in: bytes.span) != nil {
+      decode(after: "&", UnescapedText.entity)
     }
-    if bytes.contains(UInt8(ascii: "\\")) {
-      decode(\.backslash, UnescapedText.backslashEscape)
-    }
-    let html =
-      bytes.contains(UInt8(ascii: ";"))
-      && bytes.indices.contains {
-        bytes[$0] == UInt8(ascii: "&") && UnescapedText.entity(bytes, $0) != nil
-      }
-    if html { decode(\.backslash, UnescapedText.entity) }
   }
 
   /// How often the byte at `i` was encoded.
-  func level(_ i: Int) -> EncodingDepth { levels.isEmpty ? EncodingDepth() : levels[i] }
+  func level(_ i: Int) -> EncodingDepth { origin(of: i).depth }
 
   /// Whether the byte at `i` can end a value whose opening delimiter has the encoding depth `level`.
   ///
   /// A space or quote inside a value is encoded once more than the delimiters around it.
   func delimits(_ i: Int, _ level: EncodingDepth) -> Bool {
-    levels.isEmpty
-      || levels[i].percent <= level.percent && levels[i].backslash <= level.backslash
+    let own = self.level(i)
+    return own.percent <= level.percent && own.backslash <= level.backslash
   }
 
   /// Maps a range of decoded bytes to its range in the original text.
   func originalRange(_ range: Range<Int>) -> Range<Int> {
-    starts.isEmpty ? range : starts[range.lowerBound]..<starts[range.upperBound]
+    origin(of: range.lowerBound).offset..<origin(of: range.upperBound).offset
+  }
+
+  /// Where the byte at `i`, or the end of the text, was in the original, and how often it was encoded.
+  /// - Complexity: O(log escapes)
+  private func origin(of i: Int) -> (offset: Int, depth: EncodingDepth) {
+    var (offset, depth) = (i, EncodingDepth())
+    for replacements in passes.reversed() {
+      let count = replacements.partitioningIndex { $0.index > offset }
+      guard count > 0 else { continue }
+      let last = replacements[count - 1]
+      if last.index == offset {
+        depth.percent += last.depth.percent
+        depth.backslash += last.depth.backslash
+        offset = last.escape.lowerBound
+      } else {
+        offset += last.escape.upperBound - last.index - 1
+      }
+    }
+    return (offset, depth)
   }
 
   // MARK: decoding
 
   /// A decoded escape: its byte, its original length and its encoding depth.
-  private typealias Escape = (byte: UInt8, length: Int, times: UInt8)
+  private typealias Escape = (byte: UInt8, length: Int, depth: EncodingDepth)
 
-  private mutating func decode(
-    _ kind: WritableKeyPath<EncodingDepth, UInt8>, _ escape: ([UInt8], Int) -> Escape?
-  ) {
-    var (plain, from, depth) = ([UInt8](), [Int](), [EncodingDepth]())
-    plain.reserveCapacity(bytes.count)
-    var i = 0
-    while i < bytes.count {
-      var level = level(i)
-      from.append(starts.isEmpty ? i : starts[i])
-      if let found = escape(bytes, i) {
-        plain.append(found.byte)
-        level[keyPath: kind] += found.times
-        i += found.length
-      } else {
-        plain.append(bytes[i])
-        i += 1
-      }
-      depth.append(level)
+  /// An escape's range before a pass, and the index of its byte afterwards.
+  private typealias Replacement = (escape: Range<Int>, index: Int, depth: EncodingDepth)
+
+  /// Replaces the escapes that begin with `lead`.
+  @inline(__always)
+  private mutating func decode(after lead: Unicode.Scalar, _ escape: ([UInt8], Int) -> Escape?) {
+    var (plain, replacements) = ([UInt8](), [Replacement]())
+    var (copied, next) = (0, 0)
+    while let i = ByteSearch.find(UInt8(ascii: lead), in: bytes.span, from: next) {
+      next = i + 1
+      guard let found = escape(bytes, i) else { continue }
+      if plain.isEmpty { plain.reserveCapacity(bytes.count) }
+      plain += bytes[copied..<i]
+      next = i + found.length
+      replacements.append((i..<next, plain.count, found.depth))
+      plain.append(found.byte)
+      copied = next
     }
-    from.append(writtenCount)
-    (bytes, starts, levels) = (plain, from, depth)
+    guard !replacements.isEmpty else { return }
+    plain += bytes[copied...]
+    bytes = plain
+    passes.append(replacements)
   }
 
   /// Decodes a percent escape such as `%3A`, treating `%253A` as one escape encoded twice.
   private static func percentEscape(_ bytes: [UInt8], _ i: Int) -> Escape? {
-    guard bytes[i] == UInt8(ascii: "%") else { return nil }
     var j = i + 1
     var times: UInt8 = 1
     while j + 3 < bytes.count, times < 100, bytes[j] == UInt8(ascii: "2"),
@@ -92,43 +100,41 @@ struct UnescapedText {
       j += 2
       times += 1
     }
-    return hex(bytes, j, 2).map { (UInt8($0), j + 2 - i, times) }
+    return hex(bytes, j, 2).map { (UInt8($0), j + 2 - i, EncodingDepth(percent: times)) }
   }
 
   /// Decodes a backslash escape of JSON, Java or properties files: `\"`, `\\\"` (encoded twice), `\n` or `\u003d`.
   ///
   /// A backslash before any other character is literal.
   private static func backslashEscape(_ bytes: [UInt8], _ i: Int) -> Escape? {
-    guard bytes[i] == UInt8(ascii: "\\"), i == 0 || bytes[i - 1] != UInt8(ascii: "\\") else {
-      return nil
-    }
+    guard i == 0 || bytes[i - 1] != UInt8(ascii: "\\") else { return nil }
     var j = i
     while j < bytes.count, bytes[j] == UInt8(ascii: "\\") { j += 1 }
     let run = j - i
     // An even run encodes only backslashes and does not escape the next character.
     guard run % 2 == 1, j < bytes.count else { return nil }
-    let times = UInt8(Int.bitWidth - run.leadingZeroBitCount)
+    let depth = EncodingDepth(backslash: UInt8(Int.bitWidth - run.leadingZeroBitCount))
     switch bytes[j] {
-    case UInt8(ascii: "n"): return (0x0A, run + 1, times)
-    case UInt8(ascii: "r"): return (0x0D, run + 1, times)
-    case UInt8(ascii: "t"): return (0x09, run + 1, times)
+    case UInt8(ascii: "n"): return (0x0A, run + 1, depth)
+    case UInt8(ascii: "r"): return (0x0D, run + 1, depth)
+    case UInt8(ascii: "t"): return (0x09, run + 1, depth)
     case UInt8(ascii: "u"):
       guard let value = hex(bytes, j + 1, 4), value < 0x80 else { return nil }
-      return (UInt8(value), run + 5, times)
+      return (UInt8(value), run + 5, depth)
     case UInt8(ascii: "\""), UInt8(ascii: "'"), UInt8(ascii: "/"), UInt8(ascii: "="),
       UInt8(ascii: ":"), UInt8(ascii: "&"):
-      return (bytes[j], run + 1, times)
+      return (bytes[j], run + 1, depth)
     default: return nil
     }
   }
 
   /// Decodes an HTML entity such as `&quot;`, adding no depth because HTML escapes delimiters and values alike.
   private static func entity(_ bytes: [UInt8], _ i: Int) -> Escape? {
-    guard bytes[i] == UInt8(ascii: "&"), i + 4 < bytes.count,
+    guard i + 4 < bytes.count,
       let end = bytes[(i + 1)..<min(bytes.count, i + 7)].firstIndex(of: UInt8(ascii: ";")),
       let byte = entities[String(decoding: bytes[(i + 1)..<end], as: UTF8.self)]
     else { return nil }
-    return (byte, end + 1 - i, 0)
+    return (byte, end + 1 - i, EncodingDepth())
   }
 
   private static let entities: [String: UInt8] = [
