@@ -22,4 +22,7 @@ static inline int carchive_next_header_in_utf8(struct archive *archive, struct a
   if (utf8) freelocale(utf8);
   return code;
 }
+
+/* Swift cannot call a variadic function. */
+static inline void carchive_set_errno(struct archive *archive, int number) { archive_set_error(archive, number, NULL); }
 #endif

@@ -11,7 +11,7 @@ package final class LogArchiveWriter {
   /// Files that are not logs, or not text: the archive is meant to be sent to other people.
   package private(set) var excluded: [String] = []
   package private(set) var errors: [InputError]
-  private let packed: TemporaryFile
+  private let packed: GzipCompressor
   private let archive: OpaquePointer?
   private let spoolOptions: SpooledInput.SpoolOptions
   private let now: Int
@@ -29,11 +29,13 @@ package final class LogArchiveWriter {
   ) throws(SystemError) {
     errors = found.errors.filter { !$0.isAboutClientLogsOnly }
     (self.spoolOptions, self.now) = (place, Int(now))
-    packed = try TemporaryFile(in: place.directories)
+    packed = try GzipCompressor(to: TemporaryFile(in: place.directories))
     unsafe archive = archive_write_new()
-    unsafe archive_write_add_filter_gzip(archive)
     unsafe archive_write_set_format_gnutar(archive)
-    try check(unsafe archive_write_open_fd(archive, packed.number))
+    // Without blocks, libarchive passes the bytes on without copying them.
+    unsafe archive_write_set_bytes_per_block(archive, 0)
+    let context = unsafe Unmanaged.passUnretained(packed).toOpaque()
+    try check(unsafe archive_write_open(archive, context, nil, compress, nil))
     var taken: Set<Path> = []
     let logs = found.nodes.flatMap { node in node.streams.flatMap(\.files).map { (node.name, $0) } }
     let read = Set(logs.map(\.1.path))
@@ -59,7 +61,8 @@ package final class LogArchiveWriter {
     for path in found.podFiles { try add(path, as: LogArchiveWriter.pods, false) }
   }
 
-  deinit { unsafe archive_write_free(archive) }
+  // An archive that is still open writes its end here, so the compressor must outlive it.
+  deinit { withExtendedLifetime(packed) { _ = unsafe archive_write_free(archive) } }
 
   /// Adds a file with these bytes.
   package func add(_ bytes: [UInt8], as wanted: String) throws(SystemError) {
@@ -72,7 +75,8 @@ package final class LogArchiveWriter {
   package func finish(manifest: [UInt8]) throws(SystemError) -> TemporaryFile {
     try pack(manifest, as: LogArchiveWriter.manifest)
     try check(unsafe archive_write_close(archive))
-    return packed
+    try packed.finish()
+    return packed.file
   }
 
   /// Whether a file is a log by its content, its directory or its name; `isRead` says that an analysis would read it.
@@ -157,5 +161,21 @@ package final class LogArchiveWriter {
       let node = one["node"].flatMap { $0.isNull ? nil : $0.text }
       return InputError(one["source"]?.text ?? "", node.map { .wholeNode($0, kind) } ?? kind)
     }
+  }
+}
+
+/// The write callback of libarchive, whose context is a `GzipCompressor`.
+private func compress(
+  _ archive: OpaquePointer?, _ context: UnsafeMutableRawPointer?, _ bytes: UnsafeRawPointer?,
+  _ count: Int
+) -> Int {
+  guard let context = unsafe context else { return -1 }
+  let compressor = unsafe Unmanaged<GzipCompressor>.fromOpaque(context).takeUnretainedValue()
+  do throws(SystemError) {
+    try unsafe compressor.write(UnsafeRawBufferPointer(start: bytes, count: count))
+    return count
+  } catch {
+    unsafe carchive_set_errno(archive, error.number)
+    return -1
   }
 }

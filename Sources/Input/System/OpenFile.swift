@@ -184,8 +184,8 @@ package final class TemporaryFile: Sendable {
 
   /// Passes the content to the closure in chunks, and returns false if the closure stopped early.
   package func forEachChunk(_ body: ([UInt8]) -> Bool) throws(SystemError) -> Bool {
-    for offset in stride(from: 0, to: size, by: 1 << 20)
-    where !body(try SystemCalls.bytes(number, at: offset, count: 1 << 20)) { return false }
+    for offset in stride(from: 0, to: size, by: 1 << 16)
+    where !body(try SystemCalls.bytes(number, at: offset, count: 1 << 16)) { return false }
     return true
   }
 }
