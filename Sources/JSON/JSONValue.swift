@@ -1,6 +1,6 @@
 internal import CJansson
 
-/// A parsed JSON value, for `verify`, `diff` and tests; not for the hot path.
+/// A parsed JSON value, for small documents and the parts of large ones (`LazyJSONValue`); not for the hot path.
 package indirect enum JSONValue: Sendable, Equatable {
   case null
   case bool(Bool)

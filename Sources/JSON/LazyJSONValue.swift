@@ -32,7 +32,10 @@ package struct LazyJSONValue: Sendable {
   /// Parses the value completely.
   /// - Complexity: O(its bytes)
   package func value() throws(JSONError) -> JSONValue {
-    try JSONValue(reading: Array(bytes[range]))
+    do { return try JSONValue(reading: Array(bytes[range])) } catch {
+      // Its line and column count from the start of this value.
+      throw JSONError(reason: "\(error.reason) in the value at byte \(range.lowerBound)")
+    }
   }
 
   /// The text of a string; nil for anything else.

@@ -179,7 +179,9 @@ struct FailedCallsReportTests {
       return true
     }
     #expect(
-      try ReportDecoder.report(bytes).facts.findings.map(\.calls) == [report.findings[0].calls])
+      try ReportDecoder.report(bytes, for: .diff).facts.findings.map(\.calls) == [
+        report.findings[0].calls
+      ])
     var masked = RenderOptions()
     masked.mask = AddressMask()
     #expect(

@@ -4,7 +4,7 @@ package import JSON
 import Primitives
 
 extension Facts {
-  /// Reads a JSON report as far as `verify`, `diff` and `fleet` need it.
+  /// Reads a JSON report as far as `verify`, `diff` and `fleet` need it, except for the cited lines.
   ///
   /// Members missing from older releases are left empty, and those added by newer ones are ignored. `storeTexts` gets
   /// each finding, node problem and issue, and keeps its sentences.
@@ -21,10 +21,8 @@ private struct FactsDecoder {
     facts.tool.version = document["tool"]["version"].text
     facts.tool.patterns = document["tool"]["patterns"].text
     facts.cluster = document["cluster"].inputText
-    facts.context = document["context"].inputText
     facts.includesNodeProblems = document["disturbances"] != nil && document["open"] != nil
     facts.span = document["span"].interval
-    facts.isRolling = document["rolling"].isTrue
     facts.shutdown = document["shutdown"].time
     facts.nodes = document["nodes"].list.map(node)
     if let counts = document["responses"] {
@@ -56,8 +54,6 @@ private struct FactsDecoder {
     facts.sources = document["sources"].list.compactMap { item in
       item["location"].inputText.map { Facts.Source(node: item["node"].inputText, location: $0) }
     }
-    facts.evidence = Facts.Citations(
-      (document["evidence"]?.members ?? []).map { evidence($0.key, $0.value) })
     return facts
   }
 
@@ -131,14 +127,15 @@ private struct FactsDecoder {
       operation: value["operation"]?.string, cause: value["cause"]?.string,
       observation: .stored(texts), repair: .stored(texts), evidence: value["evidence"].strings)
   }
+}
 
-  private func evidence(_ id: String, _ value: JSONValue) -> Facts.Evidence {
-    Facts.Evidence(
-      id: id, node: value["node"].input, file: value["file"].input,
-      member: value["member"].inputText, line: value["line"].count,
+extension Facts.Evidence {
+  /// Reads a cited line of a JSON report, as far as `verify` needs it.
+  package init(id: String, stored value: JSONValue) {
+    self.init(
+      id: id, file: value["file"].input, line: value["line"].count,
       offset: value["offset"].integerOrZero, length: value["length"].integerOrZero,
-      sha256: value["sha256"].text, at: value["at"].time,
-      written: value["written"].text, text: value["text"].input)
+      sha256: value["sha256"].text, written: value["written"].text, text: value["text"].input)
   }
 }
 

@@ -90,7 +90,16 @@ package enum SystemCalls {
       let position = offset.map { $0 + Int64(bytes.count) }
       let more = try readOnce(descriptor, at: position, count: min(count - bytes.count, 64 * 1024))
       if more.isEmpty { break }
-      if bytes.isEmpty { bytes = more } else { bytes += more }
+      if bytes.isEmpty {
+        bytes = more
+        // Growing by doubling would need twice the size of a large file.
+        if more.count == 64 * 1024, count > more.count, let size = try? status(of: descriptor).size
+        {
+          bytes.reserveCapacity(min(count, Int(clamping: size)))
+        }
+      } else {
+        bytes += more
+      }
     }
     return bytes
   }

@@ -1,9 +1,10 @@
 import JSON
 import Primitives
 
-/// Decodes the parts of a JSON report that `verify` and `diff` need.
+/// Decodes the parts of a JSON report that a command uses.
 ///
-/// Members missing from older releases are left empty, and those added by newer ones are ignored.
+/// The rest is only checked for its end: parsed as a whole, a report takes twelve times its size in memory. Members
+/// missing from older releases are left empty, and those added by newer ones are ignored.
 package enum ReportDecoder {
   /// The reason why the input is not a valid report.
   package enum Failure: Error, Sendable, Equatable {
@@ -13,13 +14,50 @@ package enum ReportDecoder {
     case otherSchema(String?)
   }
 
+  /// The command that reads the report.
+  package enum Use: Sendable {
+    /// Gets the sources and the cited lines.
+    case verify
+    /// Gets the findings, node problems and issues with their titles and advice.
+    case diff
+    /// Gets the state of the cluster and its tasks. Findings that cannot be tasks keep only id, rule and severity.
+    case fleet
+
+    fileprivate var keys: [StaticString] {
+      let problems: [StaticString] = [
+        "span", "nodes", "disturbances", "open", "known", "findings", "failedCalls",
+      ]
+      return switch self {
+      case .verify: ["sources", "evidence"]
+      case .diff: problems + ["tool"]
+      case .fleet:
+        problems + [
+          "cluster", "troubles", "unreadNodes", "sources", "shutdown", "skipped", "responses",
+        ]
+      }
+    }
+  }
+
   /// Decodes a JSON report.
   /// - Complexity: O(bytes)
-  package static func report(_ bytes: [UInt8]) throws(Failure) -> StoredReport {
-    let document = try parsed { () throws(JSONError) in try JSONValue(reading: bytes) }
-    let schema = document["schema"]?.string
+  package static func report(_ bytes: [UInt8], for use: Use) throws(Failure) -> StoredReport {
+    let pieces = try parsed { () throws(JSONError) in
+      try LazyJSONValue(bytes).presentMembers(["schema"] + use.keys)
+    }
+    let schema = pieces.first { $0.0 == "schema" }?.1.string
     guard schema == JSONReport.schema else { throw .otherSchema(schema) }
-    return StoredReport(document)
+    return try parsed { () throws(JSONError) in
+      var members: [JSONValue.Member] = []
+      var evidence: [Facts.Evidence] = []
+      for (key, piece) in pieces {
+        if key == "evidence" {
+          evidence = try citedLines(piece)
+        } else {
+          members.append(JSONValue.Member(key: key, value: try member(key, piece, for: use)))
+        }
+      }
+      return StoredReport(.object(members), evidence: evidence)
+    }
   }
 
   private static func parsed<Value>(_ read: () throws(JSONError) -> Value) throws(Failure) -> Value
@@ -27,38 +65,25 @@ package enum ReportDecoder {
     do { return try read() } catch { throw .noJSON(error.description) }
   }
 
-  /// Decodes only the parts of a report that the summary of many clusters needs.
-  ///
-  /// Operations, timelines, evidence and the texts of findings are skipped. Findings that cannot be tasks keep only id,
-  /// rule and severity.
-  /// - Complexity: O(bytes), with few allocations
-  package static func outline(_ bytes: [UInt8]) throws(Failure) -> StoredReport {
-    let keys: [StaticString] = [
-      "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
-      "unreadNodes", "sources", "findings", "shutdown", "failedCalls", "skipped", "responses",
-    ]
-    let pieces = try parsed { () throws(JSONError) in try LazyJSONValue(bytes).presentMembers(keys)
+  /// Converts the lines one by one, because there can be hundreds of thousands.
+  private static func citedLines(_ piece: LazyJSONValue) throws(JSONError) -> [Facts.Evidence] {
+    let keys: [StaticString] = ["file", "line", "offset", "length", "sha256", "written", "text"]
+    return try piece.entries().map { entry throws(JSONError) in
+      Facts.Evidence(id: entry.key.string ?? "", stored: try entry.value.value(of: keys))
     }
-    let schema = pieces.first { $0.0 == "schema" }?.1.string
-    guard schema == JSONReport.schema else { throw .otherSchema(schema) }
-    var members: [JSONValue.Member] = []
-    for (key, piece) in pieces {
-      let value = try parsed { () throws(JSONError) in try outline(key, piece) }
-      members.append(JSONValue.Member(key: key, value: value))
-    }
-    return StoredReport(.object(members))
   }
 
-  /// Decodes the parts of one top-level member that the summary of many clusters needs.
-  private static func outline(_ key: String, _ piece: LazyJSONValue) throws(JSONError) -> JSONValue
+  /// Decodes the parts of one top-level member that the command uses.
+  private static func member(_ key: String, _ piece: LazyJSONValue, for use: Use) throws(JSONError)
+    -> JSONValue
   {
     let keys: [StaticString]
     switch key {
     case "schema", "cluster", "shutdown": return piece.string.map { .string($0) } ?? .null
     case "nodes": keys = ["id", "addresses", "zone", "logs"]
-    case "disturbances":
+    case "disturbances" where use == .fleet:
       keys = ["id", "kind", "nodes", "interval", "over", "verdict", "title", "advice", "findings"]
-    case "open":
+    case "open" where use == .fleet:
       keys = [
         "kind", "reason", "certain", "subject", "since", "cause", "text", "advice", "command",
       ]
@@ -70,7 +95,8 @@ package enum ReportDecoder {
       "verdict", "subject", "nodes", "interval", "healed", "title", "advice",
     ]
     let values = try piece.elements().map { element throws(JSONError) in
-      guard key == "findings", try mayBeTask(element) else { return try element.value(of: keys) }
+      guard key == "findings" else { return try element.value(of: keys) }
+      if use == .fleet, try !mayBeTask(element) { return try element.value(of: keys) }
       return try element.value(of: keys + more)
     }
     return .array(values)

@@ -9,7 +9,7 @@ package struct StoredReport {
   /// Wraps the facts of a run that has just ended, which need no stored sentences.
   package init(_ facts: Facts) { self.facts = facts }
 
-  init(_ document: JSONValue) {
+  init(_ document: JSONValue, evidence: [Facts.Evidence]) {
     var stepNumbers: [Message: Int] = [:]
     var items = items
     facts = Facts(stored: document) { item in
@@ -22,6 +22,7 @@ package struct StoredReport {
       }
       return StoredText(index: items.count - 1, steps: texts.advice.compactMap { stepNumbers[$0] })
     }
+    facts.evidence = Facts.Citations(evidence)
     self.items = items
   }
 

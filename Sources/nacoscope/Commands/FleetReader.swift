@@ -95,7 +95,7 @@ struct FleetReader {
     _ bytes: [UInt8], source: String, isNamed: Bool = true, name: String? = nil
   ) {
     do throws(ReportDecoder.Failure) {
-      let report = try ReportDecoder.outline(bytes)
+      let report = try ReportDecoder.report(bytes, for: .fleet)
       fleet.add(
         report,
         name: report.facts.cluster ?? InputText(name ?? report.facts.commonDirectoryName ?? source),

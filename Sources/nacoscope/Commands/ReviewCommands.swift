@@ -12,7 +12,7 @@ enum VerifyCommand {
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     guard let path = options.reports.first,
-      let report = ReportFile.read(path, processEnvironment)
+      let report = ReportFile.read(path, for: .verify, processEnvironment)
     else { return .incomplete }
     if let root = options.root, !processEnvironment.exists(root) {
       throw UsageError(RunWords.noRoot(root: root))
@@ -32,7 +32,7 @@ enum VerifyCommand {
 /// `nacoscope diff OLD NEW`: compares two reports to show which problems are new or resolved.
 enum DiffCommand {
   static func run(_ options: Options, _ processEnvironment: ProcessEnvironment) -> ExitStatus {
-    let reports = options.reports.compactMap { ReportFile.read($0, processEnvironment) }
+    let reports = options.reports.compactMap { ReportFile.read($0, for: .diff, processEnvironment) }
     guard reports.count == 2 else { return .incomplete }
     let comparison = ReportComparison(
       reports[0].facts, reports[1].facts, level: options.failOn ?? .warning)
@@ -54,12 +54,14 @@ enum ReportFile {
 
   /// Reads a report from a file or `-` (stdin); prints an error and returns nil on failure.
   /// - Complexity: O(bytes)
-  static func read(_ path: String, _ processEnvironment: ProcessEnvironment) -> StoredReport? {
+  static func read(
+    _ path: String, for use: ReportDecoder.Use, _ processEnvironment: ProcessEnvironment
+  ) -> StoredReport? {
     let file = path == "-" ? "/dev/stdin" : path
     do throws(SystemError) {
       let bytes = try TextFileReader.bytes(of: Path(file), maxBytes)
       do throws(ReportDecoder.Failure) {
-        return try ReportDecoder.report(bytes)
+        return try ReportDecoder.report(bytes, for: use)
       } catch {
         let reason = failureReason(error, bytes)
         processEnvironment.printError(RunWords.ofFile(path: path, reason: reason))

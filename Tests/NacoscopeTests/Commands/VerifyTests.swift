@@ -119,10 +119,14 @@ struct VerifyTests {
   func noReport() throws {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("x.json")
-      for (text, words) in [
+      let head = "{\n  \"schema\": \"nacoscope.report/1\",\n"
+      let cases: [(String, String)] = [
         ("{\"schema\":\"nacoscope.report/2\"}", "newer release"), ("{}", "is not a report"),
         ("# Nacos cluster report\n", "not a JSON report"), ("", "not a JSON report"),
-      ] {
+        (head + #""evidence":{"e1":{"line":1x}}}"#, "value at byte 61"),
+        (head + #""evidence":{"e1":{"line":1}"#, "ends early"),
+      ]
+      for (text, words) in cases {
         try Data(text.utf8).write(to: file)
         let answer = try ToolRunner.run(["verify", file.path])
         #expect(answer.status == 2 && answer.out.isEmpty && answer.err.contains(words), "\(answer)")

@@ -78,7 +78,9 @@ struct LaggingNodeTests {
   @Test("fleet agrees with each cluster's own answer", arguments: Fixture.all)
   func fleet(fixture: Fixture) throws {
     var fleet = FleetSummary()
-    fleet.add(try ReportDecoder.outline(JSONReport.bytes(fixture.report)), name: "a", source: "a")
+    fleet.add(
+      try ReportDecoder.report(JSONReport.bytes(fixture.report), for: .fleet), name: "a",
+      source: "a")
     let own = fixture.report.tasks.first.map {
       $0.isCertain ? FleetSummary.ClusterHealth.leftToDo : .toCheck
     }

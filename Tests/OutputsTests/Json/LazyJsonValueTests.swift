@@ -24,6 +24,22 @@ struct LazyJSONValueTests {
     #expect(try piece.members(["h"])[0]?.string == "xA")
   }
 
+  @Test("each command parses only its parts of a report")
+  func parts() throws {
+    func report(findings: String, evidence: String) -> [UInt8] {
+      let members =
+        #""operations":[?],"findings":[{"id":\#(findings)}],"evidence":{"e1":{"line":\#(evidence)}}"#
+      return Array(#"{"schema":"nacoscope.report/1",\#(members)}"#.utf8)
+    }
+    let (cited, found) = (
+      report(findings: "?", evidence: "7"), report(findings: #""f""#, evidence: "?")
+    )
+    #expect(try ReportDecoder.report(cited, for: .verify).facts.evidence["e1"]?.line == 7)
+    #expect(try ReportDecoder.report(found, for: .diff).facts.findings.map(\.id) == ["f"])
+    #expect(throws: ReportDecoder.Failure.self) { try ReportDecoder.report(cited, for: .diff) }
+    #expect(throws: ReportDecoder.Failure.self) { try ReportDecoder.report(found, for: .verify) }
+  }
+
   @Test("a truncated document or trailing data is an error")
   func cut() throws {
     let bytes = [UInt8](text.utf8)

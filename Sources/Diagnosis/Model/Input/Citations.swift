@@ -18,7 +18,10 @@ extension Facts {
     private var loadedRecords: [Evidence] = []
     private var indexByID: [String: Int] = [:]
 
-    package init(_ records: [Evidence]) { for record in records { append(record) } }
+    package init(_ records: [Evidence]) {
+      loadedRecords = records
+      indexByID = Dictionary(firstOf: records.indices.map { (records[$0].id, $0) })
+    }
     package init(arrayLiteral records: Evidence...) { self.init(records) }
     init(
       _ rows: [CitationRow], after count: Int = 0, nodeNames: NodeTable<InputText>,

@@ -44,7 +44,7 @@ struct SavedListsTests {
         return true
       }
       var fleet = FleetSummary()
-      fleet.add(try ReportDecoder.outline(bytes), name: "shop", source: "shop.json")
+      fleet.add(try ReportDecoder.report(bytes, for: .fleet), name: "shop", source: "shop.json")
       #expect(fleet.unreadClusterCount == unread)
     }
   }

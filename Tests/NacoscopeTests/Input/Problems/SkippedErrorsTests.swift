@@ -65,7 +65,8 @@ struct SkippedErrorsTests {
     try withHealthyCluster(adding: ["billing/run.log": Self.log]) { folder in
       let json = try ToolRunner.run(["--format", "json", folder.path]).out
       var fleet = FleetSummary()
-      fleet.add(try ReportDecoder.outline(Array(json.utf8)), name: "shop", source: "shop.json")
+      fleet.add(
+        try ReportDecoder.report(Array(json.utf8), for: .fleet), name: "shop", source: "shop.json")
       let cluster = try #require(fleet.clusters.first)
       #expect(cluster.state == .inputMissing)
       #expect(cluster.missing?.first.en.contains("2 ERROR lines in billing/run.log") == true)
