@@ -139,7 +139,7 @@ struct AlertmanagerOutbox: AlertOutbox {
     var numbers: [Int] = []
     writer.beginArray()
     for alert in alerts where !alert.isSent {
-      guard writer.bytes.count < AlertMessage.maxBodyBytes else { break }
+      guard writer.byteCount < AlertMessage.maxBodyBytes else { break }
       write(alert, wall, to: &writer)
       numbers.append(alert.number)
     }

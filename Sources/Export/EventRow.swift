@@ -39,35 +39,58 @@ package enum EventTextFormat: String, Sendable {
   case jsonl
   /// CSV (RFC 4180) with a header row; cells that look like spreadsheet formulas are escaped.
   case csv
+}
 
-  /// The header to write before the first event.
-  package var head: [UInt8] {
-    self == .csv ? Array((EventColumns.names.joined(separator: ",") + "\r\n").utf8) : []
+/// Encodes events in a text format, and buffers the result.
+package struct EventEncoder {
+  private let format: EventTextFormat
+  private var json: JSONWriter
+  private var table: [UInt8] = []
+  /// The offset of the last row's time zone, which most rows share.
+  private var zone = (minutes: 0, text: RFC3339.offset(minutes: 0))
+
+  package init(_ format: EventTextFormat, _ redactor: Redactor) {
+    self.format = format
+    json = JSONWriter(redactor)
+    if format == .csv { appendLine(EventColumns.names) }
   }
 
-  package func bytes(_ row: EventRow, _ redactor: Redactor) -> [UInt8] {
-    self == .csv ? EventTextFormat.line(row, redactor) : EventTextFormat.object(row, redactor)
+  package var byteCount: Int { json.byteCount + table.count }
+
+  /// Returns and clears the buffered output.
+  package mutating func drain() -> [UInt8] {
+    defer { table = [] }
+    return format == .csv ? table : json.drain()
   }
 
-  private static func line(_ row: EventRow, _ redactor: Redactor) -> [UInt8] {
-    let cells = EventColumns.values(row, redactor).map { value in
+  package mutating func append(_ row: EventRow) {
+    guard format == .csv else { return appendObject(row) }
+    let cells = EventColumns.values(row, json.redactor).map { value in
       switch value {
       case .text(let text): Escaping.csv(text)
       case .number(let number): String(number)
       case .null: ""
       }
     }
-    return Array((cells.joined(separator: ",") + "\r\n").utf8)
+    appendLine(cells)
   }
 
-  private static func object(_ row: EventRow, _ redactor: Redactor) -> [UInt8] {
-    JSONWriter.document("nacoscope.event/1", redactor, openDepth: 0) { json in
-      json.member("at", RFC3339.text(row.at))
+  private mutating func appendLine(_ cells: [String]) {
+    table += (cells.joined(separator: ",") + "\r\n").utf8
+  }
+
+  private mutating func appendObject(_ row: EventRow) {
+    if zone.minutes != row.zoneMinutes {
+      zone = (row.zoneMinutes, RFC3339.offset(minutes: row.zoneMinutes))
+    }
+    let offset = zone.text
+    json.appendDocument("nacoscope.event/1") { json in
+      json.member("at", time: row.at)
       json.object("clock", row.bound) { json, bound in
         json.member("lowMs", bound.low)
         json.member("highMs", bound.high)
       }
-      json.member("written", row.writtenText)
+      json.member("written", time: row.localTime, offset: offset)
       json.member("node", row.node)
       json.member("log", row.log)
       json.member("file", row.file)
@@ -117,9 +140,13 @@ package enum EventColumns {
 }
 
 extension EventRow {
+  /// The logged time as the node's clock showed it, in ms as if it were UTC.
+  fileprivate var localTime: Int64 { written + Int64(zoneMinutes) * 60_000 }
+
   /// The logged time with the node's inferred time zone, such as `2026-11-23T07:30:48.931+08:00`.
   var writtenText: String {
-    RFC3339.text(written + Int64(zoneMinutes) * 60_000).dropLast()
-      + RFC3339.offset(minutes: zoneMinutes)
+    var text = RFC3339.text(localTime)
+    text.removeLast()
+    return text + RFC3339.offset(minutes: zoneMinutes)
   }
 }

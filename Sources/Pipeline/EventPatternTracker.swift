@@ -23,9 +23,9 @@ final class EventPatternTracker {
   }
 
   func pattern(of event: Event) -> PatternIndex? {
-    guard var note = notes[event.evidence] else { return nil }
+    guard var note = notes.removeValue(forKey: event.evidence) else { return nil }
     note.left -= 1
-    notes[event.evidence] = note.left > 0 ? note : nil
+    if note.left > 0 { notes[event.evidence] = note }
     return note.patterns.first { plan.kind(of: $0) == event.kind } ?? note.patterns.first
   }
 
@@ -35,7 +35,7 @@ final class EventPatternTracker {
     names: SymbolTable, events: inout [Event]
   ) {
     if kind == .access, withRoutine { addRoutine(batch, names: names, events: &events) }
-    var counts: [RecordRef: Int] = [:]
+    var counts = [RecordRef: Int](minimumCapacity: events.count)
     for event in events where !event.kind.isPulse {
       counts[event.evidence, default: 0] += 1
     }

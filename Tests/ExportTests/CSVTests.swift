@@ -14,6 +14,14 @@ struct CSVTests {
     ("a\nb", #"a\nb"#), ("1-2", "1-2"), ("'=1", "'=1"),
   ]
 
+  /// The text of a row, without the header.
+  private static func text(_ row: EventRow, _ format: EventTextFormat) -> String {
+    var encoder = EventEncoder(format, Redactor(RenderOptions()))
+    _ = encoder.drain()
+    encoder.append(row)
+    return String(decoding: encoder.drain(), as: UTF8.self)
+  }
+
   @Test("quoted by RFC 4180, never a formula", arguments: cells.indices)
   func cell(_ index: Int) {
     #expect(Escaping.csv(Self.cells[index].text) == Self.cells[index].cell)
@@ -30,8 +38,7 @@ struct CSVTests {
     event.service = names.service(namespace: "", group: "", name: "=1+1")
     let facts = ResolvedEvent(event, names)
     let row = EventRow(at: 0, written: 0, zoneMinutes: 480, facts: facts)
-    let line = String(
-      decoding: EventTextFormat.csv.bytes(row, Redactor(RenderOptions())), as: UTF8.self)
+    let line = Self.text(row, .csv)
     #expect(line.hasSuffix("\r\n") && line.contains(",'=1+1,"))
     let acting = line.dropLast().unicodeScalars.first { $0.value < 0x20 || $0.value == 0x202E }
     #expect(acting == nil)
@@ -47,7 +54,7 @@ struct CSVTests {
     let row = EventRow(
       at: 0, written: 0, zoneMinutes: 0, facts: ResolvedEvent(event, names))
     for format in [EventTextFormat.jsonl, .csv] {
-      let text = String(decoding: format.bytes(row, Redactor(RenderOptions())), as: UTF8.self)
+      let text = Self.text(row, format)
       #expect(!text.contains("verysecret") && text.contains("accessToken=***"))
     }
   }

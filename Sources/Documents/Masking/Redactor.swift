@@ -5,8 +5,11 @@ package final class Redactor {
   package let options: RenderOptions
   private let secrets: RecordSecrets?
   /// Names and short sentences repeat in every operation.
-  private var cache: [InputText: String] = [:]
-  private static let (maxCachedBytes, maxCachedCount) = (160, 4_096)
+  ///
+  /// Each has one slot, because the hashing of a `Dictionary` took a tenth of the time of `events`.
+  private var cache = [(input: InputText, text: String)](repeating: ("", ""), count: 16)
+  private var missCount = 0
+  private static let (maxCachedBytes, maxSlotCount) = (160, 16_384)
 
   /// `secrets` are those of the record that all texts come from; a part of it may not show that it is one.
   package init(_ options: RenderOptions, of secrets: RecordSecrets? = nil) {
@@ -24,14 +27,25 @@ package final class Redactor {
   }
 
   package func callAsFunction(_ input: InputText) -> String {
-    let isCached = input.byteCount < Self.maxCachedBytes
-    if isCached, let known = cache[input] { return known }
+    guard input.byteCount < Self.maxCachedBytes else { return redact(input) }
+    let unredacted = input.unredacted
+    let hash = Int(truncatingIfNeeded: Fingerprint.of(unredacted.utf8.span))
+    let known = cache[hash & (cache.count - 1)]
+    if known.input == input { return known.text }
+    missCount += 1
+    // Most redactors see only a few texts.
+    if missCount > cache.count / 4, cache.count < Self.maxSlotCount {
+      cache = Array(repeating: ("", ""), count: cache.count * 4)
+    }
+    let text = redact(input)
+    cache[hash & (cache.count - 1)] = (input, text)
+    return text
+  }
+
+  private func redact(_ input: InputText) -> String {
     var text = input.unredacted
     if options.redacts { text = secrets?.apply(text) ?? Redaction.apply(text) }
-    text = options.mask?.apply(text) ?? text
-    if cache.count == Self.maxCachedCount { cache.removeAll(keepingCapacity: true) }
-    if isCached { cache[input] = text }
-    return text
+    return options.mask?.apply(text) ?? text
   }
 
   /// The plain text of a message in both languages.

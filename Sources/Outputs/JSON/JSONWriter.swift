@@ -11,8 +11,7 @@ package import Primitives
 /// line can be read, searched and compared. The caller must close each container; a key comes before each member's value.
 /// Source of the escaping: RFC 8259 §7; U+2028 and U+2029 are escaped too, because JavaScript once ended lines there.
 package struct JSONWriter {
-  /// The output so far, as valid UTF-8.
-  package private(set) var bytes: [UInt8] = []
+  private var output = ByteOutput()
   /// Containers nested less deeply than this put each member on its own line; 0 writes everything on one line.
   package let openDepth: Int
 
@@ -20,6 +19,8 @@ package struct JSONWriter {
   /// Whether the next member of the innermost container is its first.
   private var isFirst = true
   private var followsKey = false
+  /// The text of the last time, reused to avoid allocations.
+  private var time: [UInt8] = []
   private var encodedMessages: [Message: [UInt8]] = [:]
   private static let maxEncodedMessages = 1_024
 
@@ -30,7 +31,11 @@ package struct JSONWriter {
     self.openDepth = openDepth
   }
 
-  package var text: String { String(decoding: bytes, as: UTF8.self) }
+  /// The output so far, as valid UTF-8.
+  /// - Complexity: O(`byteCount`)
+  package var bytes: [UInt8] { Array(output.bytes) }
+  package var byteCount: Int { output.count }
+  package var text: String { String(decoding: output.bytes, as: UTF8.self) }
 
   package mutating func beginObject() { open(UInt8(ascii: "{")) }
   package mutating func endObject() { close(UInt8(ascii: "}")) }
@@ -41,8 +46,8 @@ package struct JSONWriter {
   package mutating func key(_ name: String) {
     separate()
     quote(name)
-    bytes.append(UInt8(ascii: ":"))
-    if depth <= openDepth { bytes.append(UInt8(ascii: " ")) }
+    output.append(UInt8(ascii: ":"))
+    if depth <= openDepth { output.append(UInt8(ascii: " ")) }
     followsKey = true
   }
 
@@ -61,20 +66,20 @@ package struct JSONWriter {
 
   /// Returns and clears the buffered output, for documents too large to hold in memory.
   package mutating func drain() -> [UInt8] {
-    defer { bytes = [] }
+    defer { output.removeAll() }
     return bytes
   }
 
-  package mutating func endLine() { bytes.append(0x0A) }
+  package mutating func endLine() { output.append(0x0A) }
 
   private mutating func literal(_ text: String) {
     separate()
-    bytes.append(contentsOf: text.utf8)
+    output.append(text)
   }
 
   private mutating func open(_ bracket: UInt8) {
     separate()
-    bytes.append(bracket)
+    output.append(bracket)
     depth += 1
     isFirst = true
   }
@@ -82,7 +87,7 @@ package struct JSONWriter {
   private mutating func close(_ bracket: UInt8) {
     depth -= 1
     if !isFirst && depth < openDepth { newLine() }
-    bytes.append(bracket)
+    output.append(bracket)
     isFirst = false
     followsKey = false
   }
@@ -93,48 +98,50 @@ package struct JSONWriter {
       return
     }
     guard depth > 0 else { return }
-    if !isFirst { bytes.append(UInt8(ascii: ",")) }
+    if !isFirst { output.append(UInt8(ascii: ",")) }
     isFirst = false
     if depth <= openDepth { newLine() }
   }
 
   private mutating func newLine() {
-    bytes.append(0x0A)
-    for _ in 0..<depth * 2 { bytes.append(0x20) }
+    output.append(0x0A)
+    for _ in 0..<depth * 2 { output.append(0x20) }
   }
 
   private mutating func quote(_ value: String) {
-    bytes.append(UInt8(ascii: "\""))
     var value = value
-    let mayNeedEscape = JSONWriter.mayNeedEscape
     value.withUTF8 { utf8 in
-      // Copy runs that need no escaping in one step.
-      var copied = 0
-      var i = 0
-      // An unoptimised build would spend a tenth of its run on the subscripts of collections.
-      guard let base = utf8.baseAddress else { return }
-      let count = utf8.count
-      while i < count {
-        let byte = unsafe base[i]
-        if byte > 0x22, byte < 0x7F, byte != 0x5C {
-          i += 1
-          continue
-        }
-        let length = unsafe mayNeedEscape[Int(byte)] ? escapedLength(utf8, i) : 0
-        guard length > 0 else {
-          i += 1
-          continue
-        }
-        unsafe bytes.append(
-          contentsOf: UnsafeBufferPointer(start: base + copied, count: i - copied))
-        unsafe escape(utf8, i)
-        i += length
-        copied = i
-      }
-      unsafe bytes.append(
-        contentsOf: UnsafeBufferPointer(start: base + copied, count: count - copied))
+      if unsafe !output.appendQuoted(ifPlain: utf8) { unsafe quoteWithEscapes(utf8) }
     }
-    bytes.append(UInt8(ascii: "\""))
+  }
+
+  private mutating func quoteWithEscapes(_ utf8: UnsafeBufferPointer<UInt8>) {
+    guard let base = utf8.baseAddress else { return }
+    output.append(UInt8(ascii: "\""))
+    let mayNeedEscape = JSONWriter.mayNeedEscape
+    // Copy runs that need no escaping in one step.
+    var copied = 0
+    var i = 0
+    let count = utf8.count
+    while i < count {
+      // An unoptimised build would spend a tenth of its run on the subscripts of collections.
+      let byte = unsafe base[i]
+      if byte > 0x22, byte < 0x7F, byte != 0x5C {
+        i += 1
+        continue
+      }
+      let length = unsafe mayNeedEscape[Int(byte)] ? escapedLength(utf8, i) : 0
+      guard length > 0 else {
+        i += 1
+        continue
+      }
+      unsafe output.append(UnsafeBufferPointer(start: base + copied, count: i - copied))
+      unsafe escape(utf8, i)
+      i += length
+      copied = i
+    }
+    unsafe output.append(UnsafeBufferPointer(start: base + copied, count: count - copied))
+    output.append(UInt8(ascii: "\""))
   }
 
   /// The byte length of the character at `i` if it needs escaping, otherwise 0.
@@ -150,11 +157,11 @@ package struct JSONWriter {
   private mutating func escape(_ utf8: UnsafeBufferPointer<UInt8>, _ i: Int) {
     let byte = unsafe utf8[i]
     switch byte {
-    case 0x22: bytes.append(contentsOf: "\\\"".utf8)
-    case 0x5C: bytes.append(contentsOf: "\\\\".utf8)
-    case 0x0A: bytes.append(contentsOf: "\\n".utf8)
-    case 0x0D: bytes.append(contentsOf: "\\r".utf8)
-    case 0x09: bytes.append(contentsOf: "\\t".utf8)
+    case 0x22: output.append("\\\"")
+    case 0x5C: output.append("\\\\")
+    case 0x0A: output.append("\\n")
+    case 0x0D: output.append("\\r")
+    case 0x09: output.append("\\t")
     case 0xC2: append(escaped: UInt32(unsafe utf8[i + 1]))
     case 0xE2: append(escaped: 0x2000 | UInt32(unsafe utf8[i + 2] & 0x3F))
     default: append(escaped: UInt32(byte))
@@ -167,7 +174,7 @@ package struct JSONWriter {
   }
 
   private mutating func append(escaped unit: UInt32) {
-    bytes.append(contentsOf: "\\u\(String(unit, radix: 16, width: 4))".utf8)
+    output.append("\\u\(String(unit, radix: 16, width: 4))")
   }
 }
 
@@ -178,12 +185,17 @@ extension JSONWriter {
     _ schema: String, _ redactor: Redactor, openDepth: Int = 2, _ body: (inout JSONWriter) -> Void
   ) -> [UInt8] {
     var json = JSONWriter(redactor, openDepth: openDepth)
-    json.beginObject()
-    json.member("schema", schema)
-    body(&json)
-    json.endObject()
-    json.endLine()
+    json.appendDocument(schema, body)
     return json.bytes
+  }
+
+  /// Writes such a document after the previous one.
+  package mutating func appendDocument(_ schema: String, _ body: (inout JSONWriter) -> Void) {
+    beginObject()
+    member("schema", schema)
+    body(&self)
+    endObject()
+    endLine()
   }
 
   package mutating func member(_ name: String, _ value: String?) {
@@ -203,7 +215,9 @@ extension JSONWriter {
 
   package mutating func member(_ name: String, _ value: Int64?) {
     key(name)
-    if let value { literal(String(value)) } else { null() }
+    guard let value else { return null() }
+    separate()
+    output.append(decimal: value)
   }
 
   mutating func member(_ name: String, _ value: Double?) {
@@ -237,12 +251,21 @@ extension JSONWriter {
 
   /// Writes a time, given in ms since the epoch, in RFC 3339 format.
   mutating func member(_ name: String, at moment: Int64?) {
+    guard let moment, RFC3339.years.contains(moment) else { return member(name, String?.none) }
+    member(name, time: moment)
+  }
+
+  /// Writes any time like `RFC3339.text`, with `offset`, such as `+08:00`, in place of the `Z`.
+  package mutating func member(_ name: String, time moment: Int64, offset: String = "Z") {
     key(name)
-    guard let moment, RFC3339.years.contains(moment) else { return null() }
     separate()
-    bytes.append(UInt8(ascii: "\""))
-    RFC3339.append(moment, to: &bytes)
-    bytes.append(UInt8(ascii: "\""))
+    time.removeAll(keepingCapacity: true)
+    RFC3339.append(moment, to: &time)
+    time.removeLast()
+    output.append(UInt8(ascii: "\""))
+    output.append(time)
+    output.append(offset)
+    output.append(UInt8(ascii: "\""))
   }
 
   /// Writes a redacted text, or one of the tool's own, as an object with `en` and `zh`.
@@ -264,14 +287,15 @@ extension JSONWriter {
     key(name)
     guard let message else { return null() }
     separate()
-    if let known = encodedMessages[message] { return bytes += known }
+    if let known = encodedMessages[message] { return output.append(known) }
     var json = JSONWriter(redactor)
     json.beginObject()
     for language in Language.allCases { json.member(language.rawValue, message.text(in: language)) }
     json.endObject()
     if encodedMessages.count == Self.maxEncodedMessages { encodedMessages = [:] }
-    encodedMessages[message] = json.bytes
-    bytes += json.bytes
+    let encoded = json.bytes
+    encodedMessages[message] = encoded
+    output.append(encoded)
   }
 
   /// Writes the advice steps as an object with the arrays `en` and `zh`.
@@ -327,5 +351,90 @@ extension JSONWriter {
     beginArray()
     for element in elements { body(&self, element) }
     endArray()
+  }
+}
+
+/// Bytes that are appended in small pieces, several times as fast as to an array: half the time of `events` went there.
+private struct ByteOutput {
+  /// The bytes, followed by space for more.
+  private var storage: [UInt8] = []
+  private(set) var count = 0
+
+  var bytes: ArraySlice<UInt8> { storage[..<count] }
+
+  mutating func removeAll() { count = 0 }
+
+  @inline(__always)
+  mutating func append(_ byte: UInt8) {
+    if count == storage.count { grow(by: 1) }
+    storage[count] = byte
+    count += 1
+  }
+
+  mutating func append(_ text: String) {
+    var text = text
+    text.withUTF8 { unsafe append($0) }
+  }
+
+  mutating func append(_ more: [UInt8]) {
+    unsafe more.withUnsafeBufferPointer { unsafe append($0) }
+  }
+
+  mutating func append(_ more: UnsafeBufferPointer<UInt8>) {
+    guard let source = more.baseAddress else { return }
+    unsafe append(atMost: more.count) {
+      unsafe $0.update(from: source, count: more.count)
+      return more.count
+    }
+  }
+
+  mutating func append(decimal value: Int64) {
+    if value < 0 { append(UInt8(ascii: "-")) }
+    var (length, rest) = (1, value.magnitude)
+    while rest > 9 { (length, rest) = (length + 1, rest / 10) }
+    unsafe append(atMost: length) { target in
+      var rest = value.magnitude
+      for index in (0..<length).reversed() {
+        unsafe target[index] = UInt8(ascii: "0") + UInt8(rest % 10)
+        rest /= 10
+      }
+      return length
+    }
+  }
+
+  /// Appends `text` in quotes if it is ASCII that needs no escaping, and returns whether it did.
+  @inline(__always)
+  mutating func appendQuoted(ifPlain text: UnsafeBufferPointer<UInt8>) -> Bool {
+    let (before, length, source) = (count, text.count, text.baseAddress)
+    unsafe append(atMost: length + 2) { target in
+      var i = 0
+      while i < length, let byte = unsafe source?[i] {
+        guard byte &- 0x20 < 0x5F, byte != 0x22, byte != 0x5C else { return 0 }
+        i &+= 1
+        unsafe target[i] = byte
+      }
+      unsafe target[0] = 0x22
+      unsafe target[length + 1] = 0x22
+      return length + 2
+    }
+    return count > before
+  }
+
+  /// Lets `write` fill up to `limit` bytes at the end; it returns how many of them to keep.
+  @inline(__always)
+  private mutating func append(atMost limit: Int, _ write: (UnsafeMutablePointer<UInt8>) -> Int) {
+    if storage.count - count < limit { grow(by: limit) }
+    let start = count
+    let written = unsafe storage.withUnsafeMutableBufferPointer { buffer in
+      guard let base = buffer.baseAddress else { return 0 }
+      return unsafe write(base + start)
+    }
+    count += written
+  }
+
+  /// The array doubles its capacity by itself, so small steps keep the unused part from being touched.
+  @inline(never)
+  private mutating func grow(by least: Int) {
+    storage += repeatElement(0, count: max(least, min(storage.count + 128, 1 << 16)))
   }
 }

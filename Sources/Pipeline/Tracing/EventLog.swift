@@ -25,6 +25,8 @@ package final class EventLog {
   private let window: TimeWindow
   private var matcher: TraceMatcher?
   private let plan: ExtractionPlan
+  /// Looking one up in the plan would copy its whole definition.
+  private let patternIDs: [String]
   private let write: (EventRow) -> Bool
   private var nodeNames = NodeTable<String>()
   private var files: [[DiscoveredFile]] = []
@@ -39,6 +41,7 @@ package final class EventLog {
   /// Creates a log that passes each matching row to `write` until `write` returns false.
   package init(_ plan: ExtractionPlan, _ filter: Filter, _ write: @escaping (EventRow) -> Bool) {
     self.plan = plan
+    patternIDs = plan.patterns.definitions.map(\.id)
     self.filter = filter
     window = TimeWindow(since: filter.since, until: filter.until)
     matcher = filter.subject.map { TraceMatcher($0) }
@@ -105,7 +108,7 @@ package final class EventLog {
     (row.file, row.line) = (InputText(place.shown), place.line)
     row.offset = event.evidence.offset
     row.length = Int(event.evidence.length)
-    row.pattern = pattern.map { plan.patterns[$0].id }
+    row.pattern = pattern.map { patternIDs[Int($0.rawValue)] }
     return row
   }
 

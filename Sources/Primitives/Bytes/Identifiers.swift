@@ -115,6 +115,12 @@ public struct RecordRef: Hashable, Sendable, BitwiseCopyable {
     self.line = line
     self.offset = offset
   }
+
+  /// Hashes one word, which takes half as long as hashing each field.
+  public func hash(into hasher: inout Hasher) {
+    hasher.combine(
+      UInt64(truncatingIfNeeded: offset) ^ UInt64(file) << 36 ^ UInt64(source.rawValue) << 48)
+  }
 }
 
 /// A record's file offset and length, packed into eight bytes for large tables.

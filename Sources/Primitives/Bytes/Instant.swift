@@ -115,7 +115,8 @@ public enum RFC3339 {
     }
     let date = CivilCalendar.date(days: Int(days))
     if 0...9999 ~= date.year {
-      append(date.year, 4, to: &out)
+      append(twoDigits: date.year / 100, to: &out)
+      append(twoDigits: date.year, to: &out)
     } else {
       out.append(contentsOf: (date.year < 0 ? "-" : "+").utf8)
       out.append(contentsOf: String(abs(date.year)).utf8)
@@ -138,18 +139,15 @@ public enum RFC3339 {
   /// Formats an offset in minutes east of UTC, such as `+08:00`.
   public static func offset(minutes: Int) -> String {
     var out: [UInt8] = [minutes < 0 ? UInt8(ascii: "-") : UInt8(ascii: "+")]
-    append(abs(minutes) / 60, 2, to: &out)
+    append(twoDigits: abs(minutes) / 60, to: &out)
     out.append(UInt8(ascii: ":"))
-    append(abs(minutes) % 60, 2, to: &out)
+    append(twoDigits: abs(minutes) % 60, to: &out)
     return String(decoding: out, as: UTF8.self)
   }
 
-  private static func append(_ value: Int, _ width: Int, to out: inout [UInt8]) {
-    var divisor = width == 4 ? 1000 : 10
-    while divisor > 0 {
-      out.append(UInt8(48 + value / divisor % 10))
-      divisor /= 10
-    }
+  private static func append(twoDigits value: Int, to out: inout [UInt8]) {
+    out.append(UInt8(48 + value / 10 % 10))
+    out.append(UInt8(48 + value % 10))
   }
 }
 

@@ -10,11 +10,10 @@ final class EventWriter {
   private let file: AtomicFileWriter?
   /// The SQLite database that writes `file`; nil for text formats.
   private let database: EventDatabase?
-  private let text: EventTextFormat
   private let processEnvironment: ProcessEnvironment
   private let redactor: Redactor
   /// Buffered output, since a system call per event would dominate the run time.
-  private var pending: [UInt8] = []
+  private var pending: EventEncoder
   private var hasFailed = false
   private static let flushThresholdBytes = 64 * 1024
 
@@ -23,11 +22,10 @@ final class EventWriter {
   ) throws(OutputError) {
     self.processEnvironment = processEnvironment
     redactor = Redactor(OutputRenderer(options, processEnvironment).options)
-    text = events.format == .csv ? .csv : .jsonl
+    pending = EventEncoder(events.format == .csv ? .csv : .jsonl, redactor)
     file = try events.file.map { file throws(OutputError) in try AtomicFileWriter(file) }
     guard let file, events.format == .sqlite else {
       database = nil
-      pending = text.head
       return
     }
     do throws(EventDatabase.Failure) { database = try EventDatabase(file.temporary) } catch {
@@ -42,14 +40,14 @@ final class EventWriter {
     if database != nil {
       return store { database throws(EventDatabase.Failure) in try database.write(row, redactor) }
     }
-    pending += text.bytes(row, redactor)
-    return pending.count < EventWriter.flushThresholdBytes || flush()
+    pending.append(row)
+    return pending.byteCount < EventWriter.flushThresholdBytes || flush()
   }
 
   private func flush() -> Bool {
-    defer { pending.removeAll(keepingCapacity: true) }
-    guard let file else { return processEnvironment.out(pending) }
-    return succeeds { () throws(OutputError) in try file.append(pending) }
+    let bytes = pending.drain()
+    guard let file else { return processEnvironment.out(bytes) }
+    return succeeds { () throws(OutputError) in try file.append(bytes) }
   }
 
   /// Runs `body` on the database, if any; prints the error and returns false if it throws.

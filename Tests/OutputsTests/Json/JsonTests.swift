@@ -1,4 +1,5 @@
 import JSON
+import Primitives
 import Testing
 
 @testable import Outputs
@@ -50,6 +51,21 @@ struct JsonTests {
     var writer = JSONWriter(Redactor(RenderOptions()))
     writer.string(text)
     #expect(writer.text == expected)
+  }
+
+  @Test("integers have all their digits", arguments: [0, 9, 10, -1, -10, Int64.max, Int64.min])
+  func integers(_ value: Int64) {
+    var writer = JSONWriter(Redactor(RenderOptions()))
+    writer.member("a", value)
+    #expect(writer.text == "\"a\": \(value)")
+  }
+
+  @Test("texts that share a slot of the redactor's cache keep their own results")
+  func cachedTexts() {
+    let redactor = Redactor(RenderOptions())
+    for number in [0..<300, 0..<300].joined() {
+      #expect(redactor("\(number) pwd=made") == "\(number) pwd=***")
+    }
   }
 
   @Test("every kind of value is parsed")

@@ -119,7 +119,7 @@ extension Event {
 
   /// The names of the event's flags, in the order of `EventFlags`.
   package var flagNames: [String] {
-    Event.flagWords.compactMap { flags.contains($0.flag) ? $0.word : nil }
+    flags.isEmpty ? [] : Event.flagWords.compactMap { flags.contains($0.flag) ? $0.word : nil }
   }
 
   /// The display name of each exported flag.
@@ -134,6 +134,10 @@ extension Event {
   private struct AttributeListBuilder {
     let names: SymbolTable
     var list: [EventAttribute] = []
+    init(names: SymbolTable) {
+      self.names = names
+      list.reserveCapacity(6)
+    }
     mutating func add(_ name: String, _ text: String) {
       if !text.isEmpty { list.append(EventAttribute(name, .text(InputText(text)))) }
     }
