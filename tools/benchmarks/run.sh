@@ -54,6 +54,7 @@ compared=("${common[@]}" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}")
 status=0
 tools/benchmarks/day.py "${compared[@]}" --tenfold 2.5.1 --also busy "$corpus" || status=1
 tools/benchmarks/recurring.py --tool "$tool" "${write[@]}" || status=1
+tools/benchmarks/interfaces.py "${common[@]}" "${write[@]}" || status=1
 tools/benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/weeks.py --tool "$tool" "${write[@]}" || status=1
 tools/benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
