@@ -20,8 +20,21 @@ package struct EvidenceSection: SectionBuilder {
       CitedLine(
         id: item.id,
         location: "\(words(item.node)) \(words.location(words.code(item.location), of: item))",
-        text: words.text(item.text).clipped(to: Self.maxLineLength))
+        text: Self.withoutJDKCallers(words.text(item.text)).clipped(to: Self.maxLineLength))
     }
+  }
+
+  /// Cuts off the frames of the JDK at the end of a stack trace, which show only how the thread was started.
+  static func withoutJDKCallers(_ record: String) -> String {
+    let lines = record.split(separator: "\n", omittingEmptySubsequences: false)
+    func isFrame(_ line: Substring, of package: String = "") -> Bool {
+      line.drop(while: \.isWhitespace).hasPrefix("at " + package)
+    }
+    // If the trace has no other frame, they show where it failed.
+    guard let last = lines.lastIndex(where: { !isFrame($0, of: "java.") }), last < lines.count - 1,
+      isFrame(lines[last])
+    else { return record }
+    return lines[...last].joined(separator: "\n") + " …"
   }
 }
 
