@@ -66,7 +66,7 @@ package final class ErrorClassifier {
     else { return nil }
     let pattern = event.errorPattern < 0 ? nil : plan.patterns[PatternIndex(event.errorPattern)]
     guard pattern?.declaredError == nil else { return nil }
-    let fields = LoggedErrorFields.read(names.text(event.other))
+    let fields = LoggedErrorFields.read(event, names)
     let reason = event.reasonPattern.map { plan.patterns[PatternIndex($0)] }
       .flatMap { $0.isRefuted(by: fields, in: log, at: event.written) ? nil : $0 }
     var error = LoggedError(

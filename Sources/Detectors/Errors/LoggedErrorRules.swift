@@ -289,14 +289,14 @@ package struct LoggedErrorRules: UntimedDetector {
       // Spring warns that it gives up a start before it logs the trace that says why.
       if event.isError, !details.event.isError {
         details.event = event
-        details.fields = Self.fields(of: event, cluster)
+        details.fields = LoggedErrorFields.read(event, cluster.names)
       }
     }
     if isRepeat { return }
     // After too long a pause, `append` has just closed the previous episode.
     let pause = episodes.closed[closedCount...].first.map { event.at - $0.episode.last } ?? 0
     let peer = event.peer.isNone ? "" : cluster.names.text(event.peer)
-    let fields = Self.fields(of: event, cluster)
+    let fields = LoggedErrorFields.read(event, cluster.names)
     let unreached =
       peer.isEmpty ? fields[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
     // A failing scheduled job recurs at a fixed interval.
@@ -314,10 +314,6 @@ package struct LoggedErrorRules: UntimedDetector {
       callTargets: event.log == .client ? [event.callTarget] : [])
     episodes.begin(key, Citation(event), details)
     keysByNode[key.node, default: []].insert(key)
-  }
-
-  private static func fields(of event: Event, _ cluster: ClusterState) -> [String: String] {
-    event.other.isNone ? [:] : LoggedErrorFields.read(cluster.names.text(event.other))
   }
 
   private func isUnwitnessed(_ event: Event) -> Bool {

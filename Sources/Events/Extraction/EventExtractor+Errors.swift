@@ -272,7 +272,7 @@ extension EventExtractor {
         ? ByteRange(start, min(start + 1, Int(record.message.end))) : record.message
       var told: [UInt8] = []
       told.reserveCapacity(Self.longestValue)
-      append(match, prefix: "", found, in: buffer, to: &told)
+      append(match, prefix: "", peer: names.text(made.peer), found, in: buffer, to: &told)
       if let reason {
         append(reason, prefix: LoggedErrorFields.reason, found, in: buffer, to: &told)
       }
@@ -340,8 +340,8 @@ extension EventExtractor {
 
   /// Appends the captures that the texts of a match's error use, in `LoggedErrorFields` format.
   private mutating func append(
-    _ match: ScannedBatch.Match, prefix: String, _ found: borrowing ScannedBatch,
-    in buffer: Span<UInt8>, to text: inout [UInt8]
+    _ match: ScannedBatch.Match, prefix: String, peer: String? = nil,
+    _ found: borrowing ScannedBatch, in buffer: Span<UInt8>, to text: inout [UInt8]
   ) {
     for field in fieldUsage(of: Int(match.pattern)).written {
       guard let value = Self.value(found.ranges[Int(match.first) + field.place], in: buffer),
@@ -349,8 +349,10 @@ extension EventExtractor {
       else { continue }
       text += prefix.utf8
       text += field.name.utf8
-      text.append(UInt8(ascii: "="))
-      text += value.utf8
+      if value != peer || field.name != EventField.peer.rawValue {
+        text.append(UInt8(ascii: "="))
+        text += value.utf8
+      }
       text.append(0x0A)
     }
   }

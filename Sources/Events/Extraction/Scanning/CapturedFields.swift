@@ -175,10 +175,11 @@ extension CaptureStorage: @unchecked Sendable {}
 
 /// The encoding of a logged error's placeholder values as one internable string, with a `name=value` line per field.
 ///
-///     peer=10.77.0.3:8848⏎
+///     peer⏎
 ///     why.name=config_info_gray⏎
 ///
-/// Each value comes from a single log line, so it contains no newline.
+/// Each value comes from a single log line, so it contains no newline. A bare `peer` stands for that of the event,
+/// because interned strings are never freed and each new pod would add one.
 package enum LoggedErrorFields {
   /// The key prefix for fields captured by the reason pattern.
   package static let reason = "why."
@@ -191,13 +192,13 @@ package enum LoggedErrorFields {
   /// The key for the innermost exception of the stack trace.
   package static let innermost = "innermost"
 
-  /// Decodes the `name=value` lines into a dictionary.
-  package static func read(_ text: String) -> [String: String] {
+  /// Decodes the fields of a `loggedError` event.
+  package static func read(_ event: Event, _ names: SymbolTable) -> [String: String] {
     var fields: [String: String] = [:]
-    for line in Array(text.utf8).split(separator: 0x0A) {
-      guard let separator = line.firstIndex(of: UInt8(ascii: "=")) else { continue }
-      fields[String(decoding: line[..<separator], as: UTF8.self)] = String(
-        decoding: line[(separator + 1)...], as: UTF8.self)
+    for line in names.text(event.other).split(separator: "\n") {
+      if line == EventField.peer.rawValue { fields[String(line)] = names.text(event.peer) }
+      guard let separator = line.firstIndex(of: "=") else { continue }
+      fields[String(line[..<separator])] = String(line[line.index(after: separator)...])
     }
     return fields
   }

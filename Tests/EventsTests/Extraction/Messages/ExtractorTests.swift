@@ -291,6 +291,18 @@ struct ExtractorTests {
     }
   }
 
+  @Test("Errors that differ only in their peer share one stored text") func sharedErrorText() {
+    let peers = ["10.4.0.7:8080", "10.4.0.8:8080"]
+    let records = peers.map {
+      "2026-11-23 07:30:48.931 ERROR 1 --- [main] a.B : 500 Server Error\n"
+        + "io.netty.channel.ConnectTimeoutException: connection timed out: /\($0)\n"
+    }
+    let read = ExtractionHarness(records.joined(), .client)
+    let errors = read.events.filter { $0.kind == .loggedError }
+    #expect(errors.map { LoggedErrorFields.read($0, read.names)["peer"] } == peers)
+    #expect(Set(errors.map(\.other)).count == 1)
+  }
+
   @Test("Membership events are extracted")
   func members() throws {
     var (event, read) = try one(
