@@ -41,7 +41,7 @@ struct AlarmPace {
     (fingerprint, hasUnreportedChange, lastChange) = (new, true, now)
   }
 
-  /// Whether to report now; `isAwaited` says that time alone may bring a message.
+  /// Whether to report now; `isAwaited` says that time alone may bring an alarm.
   ///
   /// Awaited reports leave half of the burst to the changes.
   func isReportDue(_ now: Int64, isAwaited: Bool) -> Bool {
@@ -54,8 +54,10 @@ struct AlarmPace {
   }
 
   /// Records a report, whatever made it due.
+  ///
+  /// The debt is capped, because the many reports of a backlog would otherwise hold up alarms for minutes.
   mutating func recordReport(from start: Int64, to end: Int64) {
-    debtMs = debt(at: start) + end - start
+    debtMs = min(debt(at: start), Self.burstMs) + end - start
     (lastReport, hasUnreportedChange) = (start, false)
   }
 

@@ -52,6 +52,15 @@ struct AlarmPaceTests {
     #expect(zip(run.reports, changes).allSatisfy { (0...2_200).contains($0 - $1) })
   }
 
+  @Test("the reports of a backlog do not hold up the next change") func backlog() {
+    var pace = AlarmPace()
+    for start in stride(from: Int64(0), to: 600_000, by: 500) {
+      pace.recordReport(from: start, to: start + 400)
+    }
+    pace.record(fingerprint: 1, at: 600_000)
+    #expect(pace.isReportDue(602_000, isAwaited: false))
+  }
+
   @Test("the first minute of a storm has no pause, even with expensive reports")
   func firstMinute() {
     let reports = run(reportMs: 5_000) { Int($0) }.reports
