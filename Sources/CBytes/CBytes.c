@@ -66,6 +66,10 @@ int cbytes_share_heap(void) {
   return mallopt(M_ARENA_MAX, 1);
 }
 
+/* The part of the heap for which huge pages were requested. */
+static void *huge_start;
+static size_t huge_size;
+
 int cbytes_widen_heap(size_t step, size_t largest) {
   if (!mallopt(M_TOP_PAD, (int)step) || !mallopt(M_TRIM_THRESHOLD, (int)step) ||
       !mallopt(M_MMAP_THRESHOLD, (int)largest))
@@ -75,10 +79,19 @@ int cbytes_widen_heap(size_t step, size_t largest) {
   void *volatile room = malloc(256 << 10);
   free(room);
   const uintptr_t huge = 2 << 20, end = (uintptr_t)sbrk(0) & ~(huge - 1), start = (before + huge - 1) & ~(huge - 1);
-  return end > start && madvise((void *)start, end - start, MADV_HUGEPAGE) == 0;
+  if (end <= start) return 0;
+  huge_start = (void *)start;
+  huge_size = end - start;
+  return madvise(huge_start, huge_size, MADV_HUGEPAGE) == 0;
 }
 
 void cbytes_trim_heap(void) {
+  /* Otherwise khugepaged fills the returned pages in again. */
+  if (huge_size) madvise(huge_start, huge_size, MADV_NOHUGEPAGE);
+  huge_size = 0;
+  /* Each block in a bin would keep its page. */
+  cbytes_close_bins();
+  cbytes_open_bins();
   malloc_trim(0);
 }
 

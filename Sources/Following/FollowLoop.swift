@@ -28,8 +28,7 @@ package struct FollowLoop: ~Copyable {
 
   private var notice: SystemdNotifier
   private var lastSave = MonotonicClock.milliseconds
-  /// The time at which freed memory was last returned to the system.
-  private var lastTrim = Int64.min / 2
+  private var trims = AdaptiveThrottle(minIntervalMs: 500, share: 100, maxIntervalMs: 5_000)
   private var hasLeftovers = false
   private var outline = AdaptiveThrottle(minIntervalMs: 40, share: 100)
   private var reports = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
@@ -186,9 +185,9 @@ package struct FollowLoop: ~Copyable {
 
   /// Returns the memory freed after a report to the system; with many findings it is a third of the process's memory.
   private mutating func trim(_ now: Int64) {
-    guard hasLeftovers, now - lastTrim >= FollowLoop.idleCheckMs else { return }
-    (hasLeftovers, lastTrim) = (false, now)
-    ProcessMemory.trim()
+    guard hasLeftovers, trims.isDue(now) else { return }
+    hasLeftovers = false
+    trims.time { ProcessMemory.trim() }
   }
 
   private mutating func reportConnections() {
