@@ -22,6 +22,9 @@ struct AdaptiveThrottle {
   /// The time that runs had taken beyond the task's share when the last one ended, in ms.
   private(set) var debtMs: Int64 = 0
 
+  /// Whether runs have used up the time that urgent ones may take beyond the task's share.
+  var isOverdrawn: Bool { debtMs > Self.burstMs }
+
   /// Whether the task should run now; `urgent` shortens the interval.
   func isDue(_ now: Int64, urgent: Bool = false) -> Bool {
     let elapsed = now - last

@@ -43,7 +43,8 @@ package struct FollowLoop: ~Copyable {
   private var analyzedEventCount = -1
   /// The number of events analysed at the last report.
   private var reportedEventCount = -1
-  private var reported: Int?
+  /// The hashes of the snapshot behind the last report; nil if something else calls for a new one.
+  private var reported: (hash: Int, troubleHash: Int)?
   /// The last report, kept while time alone may make one of its messages due.
   private var awaitedReport: Facts?
   /// Rejected inputs that the user was already warned of.
@@ -238,10 +239,7 @@ package struct FollowLoop: ~Copyable {
     hasLeftovers = true
   }
 
-  /// Whether a message may become due although no finding changes.
-  private var needsUpdate: Bool {
-    reporter.needsUpdate(hasNewLines: live.run.judgedCount != reportedEventCount)
-  }
+  private var hasNewLines: Bool { live.run.judgedCount != reportedEventCount }
 
   /// Looks for what may raise an alarm, which costs much less than a snapshot with its open operations.
   private mutating func checkAlarms(_ now: Int64) {
@@ -261,7 +259,8 @@ package struct FollowLoop: ~Copyable {
       isQuiet && reported != nil ? FollowLoop.idlePauseMs(afterSilenceMs: now - live.lastGrowth) : 0
     let canForget = live.run.isForgettingDue && live.run.isPastCheckpoint && !hasPendingChanges
     checkAlarms(now)
-    let isAlarming = alarms.isReportDue(now, isAwaited: needsUpdate || hasPendingChanges)
+    let awaitsAlarm = reporter.awaitsAlarm(hasNewLines: hasNewLines) || hasPendingChanges
+    let isAlarming = alarms.isReportDue(now, isAwaited: awaitsAlarm)
     let mayReport =
       reports.isDue(now, urgent: true) && (outline.isDue(now, after: pause) || hasPendingChanges)
     guard mayReport || canForget || isAlarming else { return }
@@ -270,13 +269,17 @@ package struct FollowLoop: ~Copyable {
     let present = outline.time { live.run.snapshot() }
     alarms.record(fingerprint: present.alarmHash, at: now)
     checkedEventCount = analyzedEventCount
-    let isNews = present.hash != reported || hasPendingChanges
+    let isNews = present.hash != reported?.hash || hasPendingChanges
+    let needsUpdate = reporter.needsUpdate(hasNewLines: hasNewLines)
     guard isNews || isDirty && showsAll || needsUpdate || canForget || isAlarming else {
       save(now, isNews: false)
       progress?.print(live.run.newestTimestamps)
       return
     }
-    guard canForget || isAlarming || reports.isDue(now, urgent: isNews) else { return }
+    // A busy cluster always has notices and successful operations, so they cannot go on exceeding the share.
+    let isTrouble = present.troubleHash != reported?.troubleHash || hasPendingChanges
+    let isUrgent = isNews && (isTrouble || !reports.isOverdrawn)
+    guard canForget || isAlarming || reports.isDue(now, urgent: isUrgent) else { return }
     reports.begin(MonotonicClock.milliseconds)
     defer {
       reports.end()
@@ -289,7 +292,7 @@ package struct FollowLoop: ~Copyable {
     let (whole, diagnosis) = known.partition(analyzed)
     let report = diagnosis.facts
     isDirty = now - live.lastGrowth < LiveSession.idleMs
-    reported = present.hash
+    reported = (present.hash, present.troubleHash)
     reportedEventCount = analyzedEventCount
     if live.run.nodeCount > 0 { checkNodeNames() }
     checkLimits(against: report)

@@ -20,6 +20,17 @@ struct AdaptiveThrottleTests {
   @Test("the first urgent runs follow each other quickly")
   func burst() { #expect(urgentRuns().prefix(5) == [0, 500, 1_000, 1_500, 2_000]) }
 
+  @Test("runs overdraw the share once they have used up the burst, until a pause has repaid it")
+  func overdrawn() {
+    var throttle = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
+    let states = [0, 2_000, 4_000, 100_000].map { (start: Int64) in
+      throttle.begin(start)
+      throttle.end(at: start + 400)
+      return throttle.isOverdrawn
+    }
+    #expect(states == [false, false, true, false])
+  }
+
   @Test("urgent runs that go on get only the share")
   func lasting() { #expect((300...315).contains(urgentRuns().count)) }
 

@@ -44,6 +44,34 @@ struct FollowAlarmTests {
     #expect(run.step(91) == ["10:01:31 CRITICAL cause b is down (began at 10:00:10)"])
   }
 
+  @Test("reports are hurried until an incident is announced as critical and with its cause")
+  func awaitedAlarm() {
+    var run = FeedScenario()
+    run.report.findings = [FeedScenario.finding("f-1", .memberFlapping, at: 10)]
+    #expect(run.step(12).isEmpty && run.feed.awaitsAlarm)
+    #expect(labels(run.step(30)) == ["WARNING new"] && run.feed.awaitsAlarm)
+    run.cut(at: 10)
+    #expect(labels(run.step(31)) == ["CRITICAL cause"])
+    #expect(run.feed.needsUpdates && !run.feed.awaitsAlarm)
+    run.report.nodeProblems[0].become(.down)
+    #expect(run.step(32).isEmpty && run.feed.awaitsAlarm)
+  }
+
+  @Test("reports are hurried while a critical incident is held back, but not for its end")
+  func heldBack() {
+    var run = suspectedCut()
+    #expect(run.step(12).isEmpty && run.feed.awaitsAlarm)
+    #expect(labels(run.step(25)) == ["CRITICAL new"] && !run.feed.awaitsAlarm)
+    run.heal(at: 40)
+    #expect(run.step(41).isEmpty && run.feed.needsUpdates && !run.feed.awaitsAlarm)
+  }
+
+  @Test("reports are not hurried for the count of successful operations") func folded() {
+    var run = FeedScenario()
+    run.report.operations = (1...8).map { FeedScenario.offline($0, at: 10) }
+    #expect(run.step(20).count == 5 && run.feed.needsUpdates && !run.feed.awaitsAlarm)
+  }
+
   @Test("a critical incident without an outage waits 15 s for its cause") func noOutage() {
     var run = suspectedCut()
     #expect((run.step(12) + run.step(24)).isEmpty)

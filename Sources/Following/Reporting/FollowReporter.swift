@@ -53,6 +53,11 @@ struct FollowReporter {
     feed?.needsUpdates == true || hasNewLines && feed?.awaitsLines == true
   }
 
+  /// Whether an alarm may become due although no finding changes; `--over` asks for one about any late change.
+  func awaitsAlarm(hasNewLines: Bool) -> Bool {
+    feed?.awaitsAlarm == true || settings.overMs != nil && needsUpdate(hasNewLines: hasNewLines)
+  }
+
   /// Returns the sections for the state file.
   mutating func save() -> [String: [UInt8]] {
     findings?.isChanged = false

@@ -31,6 +31,8 @@ package struct FollowFeed {
   private var formerCounts: [Severity: Int] = [:]
   /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
   package private(set) var needsUpdates = false
+  /// Whether that message may be an alarm, and not only an end, an all-clear or a count.
+  package var awaitsAlarm: Bool { incidents.mayAlarm }
   /// Whether the next line calls for a report, even if no finding changes.
   package private(set) var awaitsLines = false
 

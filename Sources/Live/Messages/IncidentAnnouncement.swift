@@ -69,6 +69,18 @@ struct IncidentAnnouncement {
   /// Whether a change waits for the end of the pause after the last message.
   var isDeferred: Bool { previous.flatMap(development) != nil && change == nil }
 
+  /// Whether time alone may still make the incident more alarming than its messages have said.
+  ///
+  /// Once it is announced as critical and with a cause, only its end is left, unless new lines show more.
+  var mayAlarm: Bool {
+    if isDeferred { return true }
+    guard incident.mayChange(at: moment.now), !incident.isRoutine, !incident.isRemark else {
+      return false
+    }
+    let isAnnounced = previous != nil || isNeeded
+    return !isAnnounced || incident.severity < .critical || incident.causes.isEmpty
+  }
+
   /// The entry after `change` was delivered, or without one.
   func entry(id: String) -> Entry {
     var entry = previous ?? Entry(id: id, phase: .ongoing, changedAt: moment.newest)

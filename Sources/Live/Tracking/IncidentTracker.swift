@@ -18,6 +18,8 @@ struct IncidentTracker {
   var tracker: ChangeTracker
   /// Whether time alone may bring a message, as of the last `updates`.
   private(set) var mayChange = false
+  /// Whether that message may be an alarm.
+  private(set) var mayAlarm = false
 
   init(_ saved: SavedChanges?) { tracker = ChangeTracker(saved) }
 
@@ -68,11 +70,13 @@ struct IncidentTracker {
   private mutating func updates(for history: IncidentHistory, at moment: FollowMoment) -> [Update] {
     for entry in history.grown.values { tracker.store(entry) }
     mayChange = history.present.contains { $0.mayChange(at: moment.now) }
+    mayAlarm = false
     var newIDs: Set<String> = []
     return zip(history.present, history.earlier).compactMap { incident, earlier in
       let announcement = IncidentAnnouncement(
         incident, after: earlier, tracker.previousRun, at: moment)
       if announcement.isDeferred { mayChange = true }
+      if announcement.mayAlarm { mayAlarm = true }
       guard announcement.isNeeded else { return nil }
       let id = tracker.id(
         continuing: announcement.previous, orLike: incident.lead.id, besides: newIDs)

@@ -179,6 +179,14 @@ extension LiveRun {
     let standing: [Finding]
     /// The provisional results of the open operations.
     let pending: [OperationResult]
+
+    /// Changes with the open operations that have a finding or wait for a node, but not with those that go well.
+    package var troubleHash: Int {
+      pending.reduce(0) { hash, result in
+        let waiting = result.deliveries.count(where: \.isPending) &* (result.operation.id + 1)
+        return result.findings.reduce(hash &+ waiting) { $0 &+ $1.fingerprint }
+      }
+    }
   }
 
   /// Evaluates the rules, which is much cheaper than building a report.
