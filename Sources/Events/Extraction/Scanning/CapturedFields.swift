@@ -195,10 +195,13 @@ package enum LoggedErrorFields {
   /// Decodes the fields of a `loggedError` event.
   package static func read(_ event: Event, _ names: SymbolTable) -> [String: String] {
     var fields: [String: String] = [:]
-    for line in names.text(event.other).split(separator: "\n") {
-      if line == EventField.peer.rawValue { fields[String(line)] = names.text(event.peer) }
-      guard let separator = line.firstIndex(of: "=") else { continue }
-      fields[String(line[..<separator])] = String(line[line.index(after: separator)...])
+    for line in Array(names.text(event.other).utf8).split(separator: 0x0A) {
+      if let separator = line.firstIndex(of: UInt8(ascii: "=")) {
+        fields[String(decoding: line[..<separator], as: UTF8.self)] = String(
+          decoding: line[(separator + 1)...], as: UTF8.self)
+      } else if line.elementsEqual(EventField.peer.rawValue.utf8) {
+        fields[EventField.peer.rawValue] = names.text(event.peer)
+      }
     }
     return fields
   }
