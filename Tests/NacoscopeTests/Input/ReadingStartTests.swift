@@ -9,10 +9,10 @@ struct ReadingStartTests {
     var (naming, access) = ("", "")
     for minute in (west * 60)..<(hours * 60) {
       let time = String(format: "%02d:%02d:00", minute / 60 - west, minute % 60)
-      naming += "2026-11-23 \(time),000 INFO Client connection 10.0.\(minute / 60).\(minute % 60)"
-      naming += ":8080#true connect\n"
+      let pod = "10.\(node).\(minute / 60).\(minute % 60)"
+      naming += "2026-11-23 \(time),000 INFO Client connection \(pod):8080#true connect\n"
       access +=
-        "10.0.1.1 - - [23/Nov/2026:\(time) +0\(8 - west)00] \"GET /nacos/ HTTP/1.1\" 200 2 1"
+        "10.\(node).1.1 - - [23/Nov/2026:\(time) +0\(8 - west)00] \"GET /nacos/ HTTP/1.1\" 200 2 1"
       access += " curl/7.88.1 -\n"
     }
     let place = folder.appendingPathComponent("node\(node)")
@@ -52,7 +52,7 @@ struct ReadingStartTests {
       let text = try ToolRunner.run([folder.path, "--since", "11:00", "--format", "md"]).out
       #expect(
         text.contains(/Reading began at [-0-9 ]*10:00:00\. Older tasks are unknown/), "\(text)")
-      let trace = try ToolRunner.run(["trace", "10.0.11.30:8080", folder.path, "--since", "11:00"])
+      let trace = try ToolRunner.run(["trace", "10.1.11.30:8080", folder.path, "--since", "11:00"])
       #expect(trace.out.contains("naming-server.log:691"), "\(trace.out)")
       let whole = try ToolRunner.run([folder.path, "--since", "00:30"]).out
       #expect(!whole.contains("Reading began"))
