@@ -12,10 +12,10 @@ package protocol TraceFilter {
 
 /// Keeps the tracks of instances after the lines from which they were read have expired.
 ///
-/// When the window of a request ends, its target's tracks are sealed if they are unusual: a node was behind, or the
-/// instance came back. Of an ordinary offline only the time for which each node hid the instance is kept, and the
-/// registration log has all else. A limited number of instances is also sealed so that reports can draw them: those
-/// that were taken offline or removed, that consumers lost or failed to call, or that are being traced.
+/// When the window of a request ends, its target's tracks are sealed if they are unusual: the request failed, a node was
+/// behind, or the instance came back. Of an ordinary offline only the time for which each node hid the instance is kept,
+/// and the registration log has all else. A limited number of instances is also sealed so that reports can draw them:
+/// those that were taken offline or removed, that consumers lost or failed to call, or that are being traced.
 package struct ListingStore: Sendable {
   /// The time between two searches for tracks to seal, in ms.
   private static let pollMs = OwnDuration.seconds(5)
@@ -222,7 +222,9 @@ package struct ListingStore: Sendable {
     guard let span = operation.span else { return }
     let (tracks, limit) = (target?.tracks ?? [], cluster.now - Self.settling)
     let window = span.from..<max(span.from, cluster.requests.windowEnd(operation))
-    let isUnusual = tracks.contains { $0.isUnusual(during: window, hides: operation.kind.hides) }
+    let isUnusual =
+      operation.hasFailedToHide
+      || tracks.contains { $0.isUnusual(during: window, hides: operation.kind.hides) }
     let hiddenAt =
       shownAt
       ?? tracks.map { track in

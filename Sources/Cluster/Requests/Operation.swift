@@ -66,6 +66,10 @@ package struct Operation: HTTPOutcome, Sendable {
   /// How certain the identification of the target is.
   package var identified: Certainty = .proved
   package var miss: Miss?
+  /// True if a request to hide a known instance got an error, or missed it; the instance may then stay listed.
+  package var hasFailedToHide: Bool {
+    kind.hides && !instance.isNone && (!wasAccepted || miss != nil)
+  }
   /// The instance's weight after and before an `update`, if logged.
   ///
   /// An `online` has a weight if all it did was to set the weight to 0.

@@ -9,7 +9,7 @@ struct InstanceSelection {
   var askedLives: [ProviderLife] = []
   var askedKeys: [InstanceKey] = []
   var unusualSites: [ProviderLives.Site] = []
-  /// The requests that a node applied late, or that were undone.
+  /// The requests that failed, that a node applied late, or that were undone.
   var requests: [OperationResult] = []
   /// The rows for the instances that a batch added; no line has their addresses.
   var batchRows: [WrongListing] = []
@@ -32,10 +32,11 @@ struct InstanceSelection {
       }
     }
     for (service, sites) in lives.unusualSites() { select(service) { $0.unusualSites = sites } }
-    for result in source.results
-    where result.deliveries.borrowed.contains(where: {
-      $0.lackedMs > Tolerance.usualSync || $0.back != nil
-    }) {
+    source.results.borrowed.visit { result in
+      let isLateOrUndone = result.deliveries.borrowed.contains {
+        $0.lackedMs > Tolerance.usualSync || $0.back != nil
+      }
+      guard isLateOrUndone || result.operation.hasFailedToHide else { return }
       select(result.operation.service) { $0.requests.append(result) }
     }
     for row in source.history.rowsOfFailedBatches {
