@@ -3,7 +3,6 @@
 import json
 import subprocess
 from collections import defaultdict
-from collections.abc import Callable
 from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -42,8 +41,8 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
     tally.check("status", len(part["troubles"]) <= len(whole["troubles"]), f"{part['troubles']}")
     unnumbered = [one["interval"] for one in part["incidents"] if one["number"] is None and not one["findings"]]
     tally.check("unnumbered", not unnumbered, f"incidents of nothing but wrong listings: {unnumbered[:3]}")
-    _compare(tally, "incidents", whole, part, begin, _incidents)
-    _compare(tally, "listings", whole, part, begin, _wrong_listings)
+    _compare(tally, "incidents", _incidents(whole), _incidents(part), begin, _ongoing(whole, begin))
+    _compare(tally, "listings", _wrong_listings(whole), _wrong_listings(part), begin, set())
     return tally
 
 
@@ -55,12 +54,24 @@ def _seconds(time: str) -> float:
     return datetime.fromisoformat(time).timestamp()
 
 
+def _headline(incident: Json) -> str:
+    return f"{incident['severity']}: {incident['title']['en']}"
+
+
 def _incidents(report: Json) -> list[Item]:
     return [
-        (f"{one['severity']}: {one['title']['en']}", _seconds(one["interval"]["from"]))
-        for one in report["incidents"]
-        if one["interval"]["from"]
+        (_headline(one), _seconds(one["interval"]["from"])) for one in report["incidents"] if one["interval"]["from"]
     ]
+
+
+def _ongoing(report: Json, moment: float) -> set[str]:
+    """The incidents that began earlier and last past the moment. A filter shows them from their next finding on."""
+    return {
+        _headline(one)
+        for one in report["incidents"]
+        if all(one["interval"].values())
+        and _seconds(one["interval"]["from"]) < moment <= _seconds(one["interval"]["to"])
+    }
 
 
 def _wrong_listings(report: Json) -> list[Item]:
@@ -68,15 +79,14 @@ def _wrong_listings(report: Json) -> list[Item]:
     return [(json.dumps([row[key] for key in keys]), _seconds(row["from"])) for row in report["wrongListings"]]
 
 
-def _compare(
-    tally: Tally, measure: str, whole: Json, part: Json, begin: float, items: Callable[[Json], list[Item]]
-) -> None:
+def _compare(tally: Tally, measure: str, whole: list[Item], part: list[Item], begin: float, ongoing: set[str]) -> None:
     """Each item of one report that begins in the period must be in the other."""
     for own, other, label in ((whole, part, "lost"), (part, whole, "added")):
         starts = defaultdict(list)
-        for what, start in items(other):
+        for what, start in other:
             starts[what].append(start)
-        for what, start in items(own):
+        for what, start in own:
             if start >= begin + TOLERANCE_S:
-                is_there = any(abs(start - one) <= TOLERANCE_S for one in starts[what])
+                is_continued = label == "added" and what in ongoing
+                is_there = is_continued or any(abs(start - one) <= TOLERANCE_S for one in starts[what])
                 tally.check(measure, is_there, f"{label} {start - begin:.0f} s into the period: {what}")
