@@ -62,7 +62,7 @@ def rows_of_commands(name: str, work: Path, args: argparse.Namespace) -> Iterato
         "--brief": [folder, "--brief", "--threads", "1"],
         "trace": ["trace", TRACED[name], folder, "--threads", "1"],
         "events": ["events", folder, "--threads", "1"],
-        "collect": ["collect", folder, "-o", work / "logs.tar.gz"],
+        "collect": ["collect", folder, "-o", work / "logs.tar.gz", "--force"],
     }
     rounds = [{command: run(args.tool, *words) for command, words in commands.items()} for _ in range(args.rounds)]
     for command, limit in MAX_TIME_RATIOS.items():
