@@ -2,7 +2,7 @@ import Cluster
 import Events
 import Primitives
 
-/// What one node last listed of an instance.
+/// The last known state of an instance in the list of one node.
 struct LastListing {
   let node: NodeID
   let step: ListingStep
@@ -35,7 +35,7 @@ struct LastListing {
 }
 
 extension LastListing {
-  /// What a server last listed while its logs showed that, whether or not it still serves.
+  /// Takes the last state that the logs of a server show, even if the server has stopped since.
   init(on node: NodeID, in listings: InstanceHistory, _ life: ProviderLife?) {
     var step = listings.tracks[node].last
     // A node that has logged the removal no longer holds the instance, although its push is still due.

@@ -24,7 +24,7 @@ package struct DiscoveredFile: Hashable, Sendable {
   /// The copy in UTF-8 from before any repair, if the file needed one.
   var decodedPath: Path?
   var lineNumbers = LineNumbers()
-  /// What `StreamReader` does not read.
+  /// The records at the start of the file that `StreamReader` skips.
   package internal(set) var skippedPrefix = SkippedPrefix()
   /// Whether the file is the export of a log platform, which is still to be split.
   var isExport = false

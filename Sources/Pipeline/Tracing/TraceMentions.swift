@@ -59,7 +59,7 @@ struct TraceMentions: Sendable {
     all.append(Mention(record: record, kind: Interner.hash(Self.kind(line).span), isExact: isExact))
   }
 
-  /// What similar lines share: a request's method, path and status, or else the start of the line without digits.
+  /// A key for grouping similar lines: a request's method, path and status, or else the line's start without digits.
   private static func kind(_ line: ArraySlice<UInt8>) -> [UInt8] {
     let quote = UInt8(ascii: "\"")
     if let open = line.firstIndex(of: quote), let close = line[(open + 1)...].firstIndex(of: quote),
