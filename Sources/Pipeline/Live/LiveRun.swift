@@ -80,9 +80,9 @@ package struct LiveRun: ~Copyable {
     self.patterns = patterns.skippingDigests(where: \.isForTimelineOnly)
     lazy var classifier = StreamLineClassifier(patterns.patterns)
     plan.streams.open(plan.sources, plan.input) { classifier.log(of: $0, after: $1) }
-    follow = LogFollower(
+    // In locals: Swift 6.3 destroys uninitialised properties when a noncopyable one is borrowed before `init` ends.
+    var follow = LogFollower(
       plan.sources, layouts: plan.layouts, zones: plan.zones, streams: plan.streams)
-    // In a local: Swift 6.3 destroys uninitialised properties when a noncopyable one is borrowed before `init` ends.
     var probe = LogKindProbe(patterns.patterns)
     let events = follow.poll()
     // A demultiplexed source is not a node itself; each of its writers is.
@@ -113,6 +113,7 @@ package struct LiveRun: ~Copyable {
     if let begins { follow.skipOlderRecords(than: begins, of: events, plan, &probe) }
     let setup = TimelineSetup(plan, servers, patterns.patterns, isLive: true, begins: begins)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
+    self.follow = follow
     self.probe = probe
     let search = SearchCheck.search(inFollowed: logs.sorted { $0.key < $1.key }.flatMap(\.value))
     self.search = search
