@@ -24,9 +24,10 @@ struct SecretTriggerTests {
       "found undefined alias made", "\n" + random + random + random, "<password>made",
       "\"name\":\"pwd\",\"value\":\"made\"", "key='pwd', oldValue='made'", "redis auth: made",
     ]
-    forms += (["eyJ", "api key "] + SecretSearch.marks + SecretSearch.webhookPaths).map {
-      $0 + random
-    }
+    forms += (["eyJ", "api key ", "Access Key "] + SecretSearch.marks + SecretSearch.webhookPaths)
+      .map {
+        $0 + random
+      }
     forms += SecretSearch.schemes.map { "\($0) \(random)" }
     forms += keywords.flatMap { ["\($0) \(random)", "\($0.uppercased())+\(random)"] }
     return forms + SecretNames.chinese.map { String(decoding: $0, as: UTF8.self) + "made" }

@@ -56,9 +56,10 @@ extension SecretSearch {
     guard has("key", first), end - first == 3, first > 0, bytes[first - 1].isGap else {
       return nil
     }
-    return ["secret", "access", "private", "api"].contains { word in
-      bytes[..<(first - 1)].suffix(word.utf8.count).elementsEqual(word.utf8)
-    } ? .token : nil
+    let isKeyword = (["secret", "access", "private", "api"] as [StaticString]).contains { word in
+      first > word.utf8CodeUnitCount && has(word, first - 1 - word.utf8CodeUnitCount)
+    }
+    return isKeyword ? .token : nil
   }
 
   /// Returns the word at `start` without trailing punctuation.
