@@ -44,14 +44,11 @@ struct TimerLog {
   private mutating func recordCheck(at time: Int64) {
     defer { (lastCheck, longestPauseMs, hasLostConnections) = (time, 0, false) }
     guard let before = lastCheck else { return }
-    let size = time - before - NacosTiming.connectionCheck
+    let step = ClockStep(between: before, and: time)
     // A check that waits for a silent client is late too, but other lines go on meanwhile.
-    let isInAllLines = longestPauseMs + ClockStep.timerJitterMs >= size
-    if wasOnTime, isInAllLines, !hasLostConnections,
-      (ClockStep.minSizeMs...Self.maxStepMs).contains(abs(size))
-    {
-      possibleSteps.append(ClockStep(before: before, sizeMs: size))
-    }
-    wasOnTime = abs(size) <= ClockStep.timerJitterMs
+    let isInAllLines = longestPauseMs + ClockStep.timerJitterMs >= step.sizeMs
+    let hasSizeOfStep = step.isLargeEnough && abs(step.sizeMs) <= Self.maxStepMs
+    if wasOnTime, hasSizeOfStep, isInAllLines, !hasLostConnections { possibleSteps.append(step) }
+    wasOnTime = step.isJitter
   }
 }

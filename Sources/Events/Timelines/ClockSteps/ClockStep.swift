@@ -20,6 +20,14 @@ package struct ClockStep: Sendable, Equatable {
     self.sizeMs = sizeMs
   }
 
+  /// The step that would explain the interval between two lines of a timer.
+  package init(between before: Int64, and after: Int64) {
+    self.init(before: before, sizeMs: after - before - NacosTiming.connectionCheck)
+  }
+
+  package var isJitter: Bool { abs(sizeMs) <= Self.timerJitterMs }
+  package var isLargeEnough: Bool { abs(sizeMs) >= Self.minSizeMs }
+
   /// Whether both begin in the same or adjacent runs of the timers, and so are about the same moment.
   func coincides(with other: ClockStep) -> Bool {
     abs(before - other.before) <= 2 * NacosTiming.connectionCheck
@@ -73,14 +81,12 @@ struct ClockStepFinder: Sendable {
       })
     else { return timers[node].append(Timer(last: line)) }
     let timer = timers[node][index]
-    let step = ClockStep(
-      before: timer.last.written.milliseconds,
-      sizeMs: line.written - timer.last.written - NacosTiming.connectionCheck)
-    timers[node][index] = Timer(last: line, wasOnTime: abs(step.sizeMs) <= ClockStep.timerJitterMs)
+    let step = ClockStep(between: timer.last.written.milliseconds, and: line.written.milliseconds)
+    timers[node][index] = Timer(last: line, wasOnTime: step.isJitter)
     if let same = known[node].first(where: { $0.before == step.before }) {
       lines.append((same, timer.last, line))
     }
-    if timer.wasOnTime, abs(step.sizeMs) >= ClockStep.minSizeMs { suspect(step, on: line.node) }
+    if timer.wasOnTime, step.isLargeEnough { suspect(step, on: line.node) }
   }
 
   private mutating func suspect(_ step: ClockStep, on node: NodeID) {
