@@ -153,6 +153,8 @@ struct LabelledStreamTests {
     init() {
       var ends: [Int32] = [0, 0]
       precondition(unsafe pipe(&ends) == 0)
+      // A child of another test would keep the pipe open.
+      for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
       (reading, writing) = (ends[0], ends[1])
     }
 
