@@ -41,8 +41,8 @@ final class GzipCompressor {
         return unsafe isal_deflate(stream)
       }
       guard code == 0 else { throw SystemError(EINVAL) }
-      let unused = unsafe Int(stream.pointee.avail_out)
-      try file.write(Array(output[..<(output.count - unused)]))
+      let count = unsafe output.count - Int(stream.pointee.avail_out)
+      if count > 0 { try file.write(Array(output[..<count])) }
     } while unsafe stream.pointee.avail_out == 0 || stream.pointee.avail_in > 0
   }
 }

@@ -355,6 +355,8 @@ extension JSONWriter {
 }
 
 /// Bytes that are appended in small pieces, several times as fast as to an array: half the time of `events` went there.
+///
+/// It is in this file because the module is optimised file by file, and its methods must be inlined.
 private struct ByteOutput {
   /// The bytes, followed by space for more.
   private var storage: [UInt8] = []
