@@ -13,12 +13,14 @@ extension InstanceRecord {
     }
   }
 
-  private func difference(at time: Instant, on node: NodeID) -> WrongListing.Kind? {
-    let stage = stages[time]
-    guard let shouldBeListed = stage.kind.shouldBeListed else { return nil }
-    let state = tracks[node].state(at: time)
+  private func difference(at time: Instant, on node: NodeID, listing state: ListingState)
+    -> WrongListing.Kind?
+  {
+    guard state != .unknown, case let stage = stages[time],
+      let shouldBeListed = stage.kind.shouldBeListed
+    else { return nil }
     guard shouldBeListed else { return state.isListed == true ? .stale : nil }
-    if state == .online || state == .hidden || state == .unknown { return nil }
+    if state == .online || state == .hidden { return nil }
     // Nobody should list an instance that a request outside the logs took offline.
     if stage.kind != .online, mayBeOffline(at: time, missingOn: node) { return nil }
     switch state {
@@ -76,8 +78,10 @@ extension InstanceRecord {
     }
     let due = from + Tolerance.usualSync
     let known = tracks[node].state(at: due) == .unknown ? end - 1 : due
-    let isServing = tracks[node].state(at: known) != .unknown
-    if change.kind == .registration, isServing, difference(at: known, on: node) == nil {
+    let state = tracks[node].state(at: known)
+    if change.kind == .registration, state != .unknown,
+      difference(at: known, on: node, listing: state) == nil
+    {
       return false
     }
     return isProved(.missing, from: from, by: .registrationNotReceived, on: node, history)
@@ -155,8 +159,14 @@ extension InstanceRecord {
     let begin = max(history.begins[node], history.horizon)
     let times = changes.map { max($0, begin) }.filter { $0 < history.moment }.sorted()
     var found: [(kind: WrongListing.Kind, period: Range<Instant>)] = []
-    for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) {
-      guard from < to, let kind = difference(at: from, on: node) else { continue }
+    // An instance that stays for days has two steps for each absence of the node, so they are walked, not searched.
+    let steps = tracks[node].steps
+    var position = 0
+    for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) where from < to {
+      while position + 1 < steps.count, steps[position + 1].from <= from { position += 1 }
+      guard let kind = difference(at: from, on: node, listing: steps[position].state) else {
+        continue
+      }
       // What is right for less than a list takes to be rebuilt reaches no consumer.
       if let last = found.last, last.kind == kind,
         from - last.period.upperBound <= NacosTiming.pushDelay

@@ -49,7 +49,8 @@ package struct InstanceRecord {
       let knownTimes = whole.ranges { $0.state != .unknown }
       var track = served
       for pause in pauses {
-        for known in knownTimes where known.overlaps(pause) {
+        let first = knownTimes.partitioningIndex { $0.upperBound > pause.lowerBound }
+        for known in knownTimes[first...].prefix(while: pause.overlaps) {
           track.replace(during: known.clamped(to: pause), with: whole)
         }
       }

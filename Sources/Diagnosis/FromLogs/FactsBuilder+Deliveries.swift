@@ -5,10 +5,26 @@ import Primitives
 
 /// Finds the node problem that explains a late delivery, and the wrong listing that it caused.
 final class DelayExplanations {
+  /// The rows that one change can cause on one node.
+  private struct Series: Hashable {
+    var place: InstanceKey
+    var node: NodeID
+    var isStale: Bool
+  }
+  /// A certain row, with the latest end of any row of its series up to it.
+  private typealias Entry = (index: Int, from: Instant, latestEnd: Instant)
+
   let problems: NodeProblemIndex
   let table: ListingTable
-  private lazy var rowsByHost = Dictionary(grouping: table.rows.borrowed.indices { $0.isCertain }) {
-    InstanceKey(place: table.rows[$0].key)
+  /// Each series is in order of start time.
+  private lazy var entries = table.rows.indices.reduce(into: [Series: [Entry]]()) { all, index in
+    table.rows.borrowed.withElement(at: index) { row in
+      guard row.isCertain else { return }
+      let series = Series(
+        place: InstanceKey(place: row.key), node: row.node, isStale: row.kind == .stale)
+      let latestEnd = max(row.end, all[series]?.last?.latestEnd ?? row.end)
+      all[series, default: []].append((index, row.from, latestEnd))
+    }
   }
 
   init(_ problems: NodeProblemIndex, _ table: ListingTable) {
@@ -17,12 +33,11 @@ final class DelayExplanations {
 
   /// The index of the first row that began while a node lacked a change.
   func row(during delivery: Delivery, of change: Change) -> Int? {
-    rowsByHost[InstanceKey(place: change.key)]?.first { index in
-      table.rows.borrowed.withElement(at: index) { row in
-        row.node == delivery.node && (row.kind == .stale) == change.kind.hides
-          && delivery.from.happened(after: row.from) && row.end > change.made.upperBound
-      }
-    }
+    let series = Series(
+      place: InstanceKey(place: change.key), node: delivery.node, isStale: change.kind.hides)
+    let own = entries[series] ?? []
+    let first = own[own.partitioningIndex { $0.latestEnd > change.made.upperBound }...].first
+    return first.flatMap { delivery.from.happened(after: $0.from) ? $0.index : nil }
   }
 }
 
