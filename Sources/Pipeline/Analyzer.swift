@@ -143,15 +143,30 @@ final class Analyzer {
 
   /// Skips the following pushes of the same list that would change nothing, and returns their number.
   private func skipRepeats(of push: inout Event, budget: Int) -> Int {
-    guard timeline.upcoming.service == push.service, eventLog == nil, traces.isEmpty,
+    guard timeline.upcoming.service == push.service, eventLog == nil, !isTraced(&push),
       clusterState.role(of: push.node) == .server,
       var repeats = clusterState.repeats(of: &push), detectors.restrict(&repeats, after: push)
     else { return 0 }
     let count = timeline.skip(repeats, of: &push, budget: budget) { [log = clusterState.pushLog] in
       log.recordRepeat(to: $0)
+      return traces.isEmpty || !isTraced(receiver: $0)
     }
     events &+= count
     return count
+  }
+
+  /// True if a trace may show this push, whoever receives it.
+  @inline(__always)
+  private func isTraced(_ push: inout Event) -> Bool {
+    traces.indices.contains {
+      traces[$0].subject.moment != nil
+        || traces[$0].matcher.matches(push, zoneMinutes: 0, clusterState.names)
+    }
+  }
+
+  private func isTraced(receiver: NameID) -> Bool {
+    !receiver.isNone
+      && traces.indices.contains { traces[$0].matcher.isAbout(receiver, clusterState.names) }
   }
 
   /// Delivers the ready events before a time, and discards the later ones.

@@ -28,6 +28,7 @@ package struct ListingStore: Sendable {
     /// The last time at which the instance was selected.
     fileprivate var selectedAt = Instant.distantPast
     fileprivate var isUnusual = false
+    fileprivate var isGone: Bool { !tracks.isEmpty && tracks.allSatisfy { $0.last.state == .gone } }
     package fileprivate(set) var isDrawn = false
     /// Index of the first matching trace filter, or nil; a matching instance is always drawn.
     package fileprivate(set) var filterIndex: Int?
@@ -300,10 +301,16 @@ package struct ListingStore: Sendable {
     // An old entry without new lines catches up when it is read.
     let (hosts, recent) = (history.changedHosts, limit - OperationStore.window)
     for key in drawn[history.service] ?? [] {
-      guard let entry = entries[key], entry.sealedUntil < limit,
-        entry.selectedAt >= recent || entry.filterIndex != nil || hosts[key.host] != nil
-      else { continue }
-      seal(key, history.history(of: withPort(key, history.cluster)), until: limit, history.cluster)
+      guard let entry = entries[key], entry.sealedUntil < limit else { continue }
+      let (isCurrent, isTraced) = (
+        entry.selectedAt >= recent || hosts[key.host] != nil, entry.filterIndex != nil
+      )
+      if isCurrent || isTraced && !entry.isGone {
+        let latest = history.history(of: withPort(key, history.cluster))
+        seal(key, latest, until: limit, history.cluster)
+      } else if isTraced {
+        entries[key]?.sealedUntil = limit
+      }
     }
   }
 

@@ -30,9 +30,9 @@ extension Timeline {
   /// Skips the repeats of the push that `next` has just returned, except the last, and returns their number.
   ///
   /// Only repeats that `next` would return as its following steps count, and at most `budget`. The last one is left
-  /// because it is its node's latest sign of life. `onTarget` gets the receiver of each.
+  /// because it is its node's latest sign of life. `onTarget` gets the receiver of each, and returns false to make it the last.
   package mutating func skip(
-    _ repeats: PushRepeats, of push: inout Event, budget: Int, onTarget: (NameID) -> Void
+    _ repeats: PushRepeats, of push: inout Event, budget: Int, onTarget: (NameID) -> Bool
   ) -> Int {
     guard !push.flags.contains(.late), let root = heap.root, !root.blocked else { return 0 }
     let until = min(corrections.closedUntil, learntUntil)
@@ -50,7 +50,7 @@ extension SourceEventQueue {
   @inline(__always)
   fileprivate mutating func skip(
     _ repeats: PushRepeats, of push: inout Event, from first: LoserTree.Entry,
-    before rival: LoserTree.Entry, until: Int64, budget: Int, onTarget: (NameID) -> Void
+    before rival: LoserTree.Entry, until: Int64, budget: Int, onTarget: (NameID) -> Bool
   ) -> (count: Int, last: LoserTree.Entry) {
     guard id == push.evidence.source else { return (0, first) }
     let until = min(until, cursor.end)
@@ -62,9 +62,10 @@ extension SourceEventQueue {
       guard key.utc < until, key.isPacked, key.log == push.log, entry.precedes(rival),
         repeats.contains(EventBuffer.packed(&events, number), at: Instant(entry.key), after: &push)
       else { break }
-      onTarget(EventBuffer.packed(&events, number).name)
+      let goesOn = onTarget(EventBuffer.packed(&events, number).name)
       EventBuffer.fetch(&events, number &+ Timeline.ahead)
       (count, last) = (number &- head, entry)
+      guard goesOn else { break }
     }
     head += count
     return (count, last)

@@ -83,14 +83,18 @@ package struct TraceReport {
     let fronts = TextColumns.table(cells.map { $0 + ["|"] }).map { String($0.dropLast(2)) }
     var text = ""
     var day = ""
+    var minute: Int64?
+    let indent = TextColumns.width(fronts[0])
+    let lineBreak = "\n" + String(repeating: " ", count: indent)
     for (index, row) in rows.enumerated() {
-      let date = row.at.map { String(clock.dateAndTime($0).prefix(10)) } ?? day
+      var date = day
+      if let at = row.at, at / CivilCalendar.minute != minute {
+        (date, minute) = (String(clock.dateAndTime(at).prefix(10)), at / CivilCalendar.minute)
+      }
       if index == 0 || date != day { text += date.isEmpty ? "\n" : "\n\(date)\n" }
       if index == 0 { text += fronts[0] + writer.line(words(WordingHeading.what)) + "\n" }
       day = date
-      let indent = TextColumns.width(fronts[index + 1])
       let lines = lines(of: row, width: max(20, writer.width - indent)).map { writer.line($0) }
-      let lineBreak = "\n" + String(repeating: " ", count: indent)
       text += fronts[index + 1] + lines.joined(separator: lineBreak) + "\n"
     }
     return text

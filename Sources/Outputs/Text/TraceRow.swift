@@ -13,6 +13,8 @@ package struct TraceRow: Sendable {
   package var says = Message()
   /// The record's location as `file:line` or an evidence id; nil for a fact that was inferred rather than logged.
   package var evidence: InputText?
+  /// The record that an event's row quotes.
+  package var record: RecordRef?
   package var mark = RowMarker.plain
   package init() {}
 

@@ -52,7 +52,7 @@ extension BatchRun {
       trace.callRows(analyzer, texts: texts))
     let workedOut = trace.operationRows(report, beside: written)
       .sorted { ($0.at ?? Int64.min) < ($1.at ?? Int64.min) }
-    let listed = Set(written.compactMap(\.evidence))
+    let listed = Set(written.compactMap(\.record))
     let others = searchedRows(excluding: listed) { source in
       source.run.reader.mentions?.all.filter { $0.isExact || trace.subject.isPart } ?? []
     }
@@ -78,11 +78,11 @@ extension BatchRun {
 
   /// Returns the rows for the mentions in each source, sorted by time and node.
   ///
-  /// Lines whose `file:line` is in the given set are skipped.
+  /// The `listed` records are skipped.
   private func searchedRows(
-    excluding listed: Set<InputText>, _ mentions: (FileSource) -> [TraceMentions.Mention]
+    excluding listed: Set<RecordRef>, _ mentions: (FileSource) -> [TraceMentions.Mention]
   ) -> [TraceRow] {
-    var search = TraceSearch(window: plan.window, listedLocations: listed)
+    var search = TraceSearch(window: plan.window, listed: listed)
     for source in sources {
       var row = TraceRow()
       row.node = InputText(nodeNames[source.run.node])

@@ -66,7 +66,7 @@ struct TraceMatcher: Sendable {
         names.text(id) == subject.text || subject.word.isIn(names.text(id)), of: id.rawValue)
   }
 
-  private mutating func isAbout(_ id: NameID, _ names: SymbolTable) -> Bool {
+  mutating func isAbout(_ id: NameID, _ names: SymbolTable) -> Bool {
     texts[id.rawValue] ?? texts.store(subject.word.isIn(names.text(id)), of: id.rawValue)
   }
 

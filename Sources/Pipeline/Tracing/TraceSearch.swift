@@ -13,8 +13,8 @@ struct TraceSearch {
   /// The number of `trace` output lines dropped because of `TraceEventCollector.maxRows`.
   private(set) var dropped = 0
 
-  /// The `file:line` locations of records that are already in the trace.
-  let listedLocations: Set<InputText>
+  /// The records that are already in the trace.
+  let listed: Set<RecordRef>
 
   /// The maximum gap in ms between similar log lines that are collapsed into one line of `trace` output.
   ///
@@ -43,23 +43,24 @@ struct TraceSearch {
     var clock = clock
     for mention in mentions {
       let record = mention.record
-      var row = template
+      var time: Int64?
       if record.timestamp != Record.noTimestamp {
         clock.advance(to: record)
         let zone = record.zoneMinutes == Record.noZone ? zoneMinutes : record.zoneMinutes
         let at = record.timestamp + clock.shift - Int64(zone) * 60_000 - ahead
         guard window.contains(Instant(at), local: record.timestamp) else { continue }
-        row.at = at
+        time = at
       }
-      let (file, line) = stream.files[Int(record.ref.file)].place(of: record.ref.line)
-      row.evidence = "\(file):\(line)"
-      if let place = row.evidence, listedLocations.contains(place) { continue }
-      if row.at != nil, let index = runByKind[mention.kind],
+      if listed.contains(record.ref) { continue }
+      if time != nil, let index = runByKind[mention.kind],
         record.timestamp - TraceSearch.maxGapMs <= runs[index].last
       {
         runs[index].count += 1
         runs[index].last = max(runs[index].last, record.timestamp)
       } else if runs.count < TraceEventCollector.maxRows {
+        var row = template
+        let (file, line) = stream.files[Int(record.ref.file)].place(of: record.ref.line)
+        (row.at, row.evidence) = (time, "\(file):\(line)")
         runByKind[mention.kind] = runs.count
         runs.append(RepeatedLines(row: row, first: record.ref, last: record.timestamp))
       } else {
@@ -107,6 +108,7 @@ extension TraceRow {
     node = InputText(nodeNames[line.node])
     log = InputText(line.log.name)
     setText(record ?? [])
+    self.record = line.ref
     evidence = "\(texts.file(line.ref)):\(texts.line(line.ref))"
   }
 

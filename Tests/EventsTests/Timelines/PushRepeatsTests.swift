@@ -20,7 +20,9 @@ struct PushRepeatsTests {
   private func pushes(_ times: ClosedRange<Int64>) -> [Event] { times.map { event(.push, at: $0) } }
 
   /// Returns the times of the delivered events.
-  private func deliver(_ pushes: [Event], others: [Event] = [], budget: Int = .max) -> [Int64] {
+  private func deliver(
+    _ pushes: [Event], others: [Event] = [], budget: Int = .max, wanted: NameID? = nil
+  ) -> [Int64] {
     var timeline = Timeline(nodes: [NodeConfiguration(id: NodeID(1), name: "node1", members: [])])
     timeline.addSource(SourceID(0), node: NodeID(1), log: .namingPush)
     timeline.addSource(SourceID(1), node: NodeID(1), log: .namingServer)
@@ -37,7 +39,7 @@ struct PushRepeatsTests {
       guard event.kind == .push else { continue }
       var repeats = PushRepeats(rebuilt: (event.at - 100)...(event.at + 100))
       repeats.delayLimitMs = 10_000
-      _ = timeline.skip(repeats, of: &event, budget: budget) { _ in }
+      _ = timeline.skip(repeats, of: &event, budget: budget) { $0 != wanted }
     }
     return times
   }
@@ -45,6 +47,12 @@ struct PushRepeatsTests {
   @Test func deliversTheFirstAndTheLast() {
     #expect(deliver(pushes(1...9)) == [1, 9])
     #expect(deliver(pushes(1...9), budget: 4) == [1, 5, 9])
+  }
+
+  @Test func deliversThePushToAWantedReceiver() {
+    var all = pushes(1...9)
+    all[3].name = NameID(7)
+    #expect(deliver(all, wanted: NameID(7)) == [1, 4, 9])
   }
 
   @Test func stopsAtOtherSourcesAndSeconds() {
