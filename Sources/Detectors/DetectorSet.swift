@@ -177,10 +177,14 @@ package struct DetectorSet {
 
   /// The current findings that do not belong to an operation.
   ///
-  /// `now` is the end of the servers' logs, and `latest` that of all logs.
-  package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
-    ([gaps, nodes] + others.map { $0.detector }).flatMap {
-      $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
+  /// `now` is the end of the servers' logs, and `latest` that of all logs. Errors that were last logged before `errorsSince` are left out.
+  package func standing(
+    at now: Instant, latest: Instant = .distantPast, errorsSince: Instant = .distantPast
+  ) -> [Finding] {
+    ([gaps, nodes] + others.map { $0.detector }).flatMap { (detector: any Detector) in
+      if let errors = detector as? LoggedErrorRules { return errors.findings(since: errorsSince) }
+      let observesApplications = type(of: detector).observesApplications
+      return detector.findings(at: observesApplications ? max(now, latest) : now)
     }
   }
 }

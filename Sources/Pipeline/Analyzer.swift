@@ -19,6 +19,7 @@ final class Analyzer {
   private var traceFilter = TraceSubjectFilter([])
 
   private(set) var retention = Retention()
+  private(set) var listingCache = ListingCache()
 
   /// Receives every event for the `events` command.
   ///
@@ -86,9 +87,12 @@ final class Analyzer {
   }
 
   /// The current findings that do not belong to an operation.
-  var standing: [Finding] {
+  var standing: [Finding] { standing(errorsSince: .distantPast) }
+
+  func standing(errorsSince: Instant) -> [Finding] {
     LogAssessment.standing(
-      of: detectors, at: lastAt ?? Instant(0), latest: clusterState.latest, frozen: frozenFindings)
+      of: detectors, at: lastAt ?? Instant(0), latest: clusterState.latest,
+      errorsSince: errorsSince, frozen: frozenFindings)
   }
 
   /// Declares a node's logs unavailable from `time` on, for the rest of this analysis.
@@ -292,6 +296,7 @@ final class Analyzer {
     retention = retention.advanced(
       to: horizon, assessment.results, assessment.conclusions, clusterState)
     detectors.forget(retention)
+    listingCache = ListingCache()
     clusterState.listings.forget(before: horizon, except: retention.operations, clusterState)
     clusterState.forget(
       before: retention.limit, except: retention.operations,

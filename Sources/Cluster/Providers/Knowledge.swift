@@ -42,7 +42,7 @@ package struct Knowledge {
   }
 
   /// A period after which a node's earlier lines no longer show what it holds.
-  private struct Break {
+  private struct Break: Hashable {
     enum Kind {
       /// The time before the first line of naming-server.log.
       case beforeLog
@@ -97,6 +97,9 @@ package struct Knowledge {
   }
 
   // MARK: what ends knowledge about a node
+
+  /// Changes when a start, a sleep or a gap is found or proved.
+  var fingerprint: Int { breaks.hashValue }
 
   private func findBreaks(of history: NodeHistory) -> [Break] {
     let node = history.node

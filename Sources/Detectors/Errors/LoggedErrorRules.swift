@@ -367,8 +367,12 @@ package struct LoggedErrorRules: UntimedDetector {
     keysByNode = keysByNode.mapValues { $0.intersection(keys) }
   }
 
-  package func findings(at now: Instant) -> [Finding] {
-    let all = episodes.all() + flaps.all(minCount: Self.flapping.minCount)
+  package func findings(at now: Instant) -> [Finding] { findings(since: .distantPast) }
+
+  func findings(since begin: Instant) -> [Finding] {
+    let all = (episodes.all() + flaps.all(minCount: Self.flapping.minCount)).borrowed.filter {
+      $0.episode.last >= begin
+    }
     // The same line on several nodes at once counts as several.
     var moments: [ErrorMoment: Set<NodeID>] = [:]
     func moment(_ key: EpisodeKey, _ episode: LogEpisode, _ shift: Int64 = 0) -> ErrorMoment {

@@ -14,6 +14,12 @@ struct InstanceSelection {
   /// The rows for the instances that a batch added; no line has their addresses.
   var batchRows: [WrongListing] = []
 
+  /// Changes when an instance is added.
+  var fingerprint: Int {
+    let others = [askedLives.count, askedKeys.count, requests.count, batchRows.count]
+    return ([drawn.hashValue, unusualSites.hashValue] + others).hashValue
+  }
+
   /// The selections of all services that have one, sorted by name; ids depend on the reading order.
   static func all(in source: InstanceRecords, isAsked: ((ServiceID, NameID) -> Bool)?) -> [Self] {
     let (names, lives) = (source.history.cluster.names, source.history.lives)

@@ -29,14 +29,19 @@ package final class ListingTable {
   /// Judges each service by itself, so the result is the same with any number of threads.
   ///
   /// Several threads need a finished cluster state. `isAsked` selects services and hosts whose instances all get a record.
+  /// With a `cache`, one thread judges the services that have changed.
   package init(
-    _ source: InstanceRecords, isAsked: ((ServiceID, NameID) -> Bool)? = nil, threads: Int = 1
+    _ source: InstanceRecords, isAsked: ((ServiceID, NameID) -> Bool)? = nil, threads: Int = 1,
+    cache: ListingCache? = nil
   ) {
     (self.source, history) = (source, source.history)
     let selections = InstanceSelection.all(in: source, isAsked: isAsked)
     let helperCount = min(threads, selections.count) - 1
     let sources = [source] + (0..<max(0, helperCount)).map { _ in source.detached() }
-    let services = selections.map(spreadOver: sources.map { ServiceJudge($0).judge })
+    let judges = sources.map { ServiceJudge($0).judge }
+    let services =
+      cache?.listings(of: selections, in: source.history, judge: judges[0])
+      ?? selections.map(spreadOver: judges)
     let lists = services.map(\.rows) + services.map(\.batchRows)
     let places = lists.indices.flatMap { list in
       lists[list].indices.map { (from: lists[list][$0].from, list: list, index: $0) }

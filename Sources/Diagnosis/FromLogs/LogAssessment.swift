@@ -20,6 +20,8 @@ package struct LogAssessment {
     /// Selects the services and hosts whose histories are wanted even if they are routine.
     package var isAsked: ((ServiceID, NameID) -> Bool)?
     package var threads = 1
+    /// The verdicts of the earlier reports of a live run; the final one does not use them.
+    package var cache: ListingCache?
 
     package init() {}
   }
@@ -65,8 +67,10 @@ package struct LogAssessment {
     problems = context.comparesNodes ? found : []
     let history = ClusterHistory(cluster, problems: problems)
     let records = InstanceRecords(history, store: context.store, given)
-    let threads = cluster.isFinished ? context.threads : 1
-    let listings = ListingTable(records, isAsked: context.isAsked, threads: threads)
+    let listings =
+      cluster.isFinished
+      ? ListingTable(records, isAsked: context.isAsked, threads: context.threads)
+      : ListingTable(records, isAsked: context.isAsked, cache: context.cache)
     let results = context.rules.completing(given, from: listings)
     let requests = UnfinishedRequests(results, cluster, records: records)
     (self.listings, self.results, rules) = (listings, results, context.rules)
@@ -108,9 +112,9 @@ package struct LogAssessment {
   /// The findings in `frozen` replace those of a node whose logs no longer arrive.
   package static func standing(
     of detectors: DetectorSet, at now: Instant, latest: Instant = .distantPast,
-    frozen: [NodeID: [Finding]] = [:]
+    errorsSince: Instant = .distantPast, frozen: [NodeID: [Finding]] = [:]
   ) -> [Finding] {
-    var all = detectors.standing(at: now, latest: latest)
+    var all = detectors.standing(at: now, latest: latest, errorsSince: errorsSince)
     let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
     // A peer that keeps reporting was not lost, but removed from the list.
     func isRemovedPeer(_ loss: Finding) -> Bool {

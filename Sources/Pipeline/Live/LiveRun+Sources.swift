@@ -196,7 +196,7 @@ extension LiveRun {
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
     let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
     let operations = analyzer.detectors.operations.fingerprint(pending: pending)
-    let alarms = alarmHash(standing: standing)
+    let alarms = alarmHash
     let hash = standing.reduce(operations &+ alarms) { $0 &+ $1.fingerprint }
     return FindingsSnapshot(
       hash: hash &+ rejected, alarmHash: alarms, standing: standing, pending: pending)
@@ -205,10 +205,10 @@ extension LiveRun {
   /// Changes with what can raise an alarm, but not with operations that go well.
   ///
   /// That is the signs of node problems and of wrong listings, warnings, lost instances and emptied services.
-  /// - Complexity: O(findings unrelated to an operation + changes of the last seconds)
-  package var alarmHash: Int { alarmHash(standing: analyzer.standing) }
-
-  private func alarmHash(standing: [Finding]) -> Int {
+  /// - Complexity: O(recent errors + other findings unrelated to an operation + changes of the last seconds)
+  package var alarmHash: Int {
+    // The report before the last pass that dropped old data has had the earlier errors.
+    let standing = analyzer.standing(errorsSince: analyzer.retention.horizon + plan.finalAfterMs)
     let cluster = analyzer.clusterState
     let signs = cluster.observations.revision &+ cluster.services.listingRevision
     let gaps =

@@ -22,6 +22,7 @@ extension FactsCollector {
 
     var context = LogAssessment.Context()
     context.threads = plan.threads
+    context.cache = analyzer.listingCache
     context.rules = analyzer.detectors.operations.deliveryRules
     context.isDoubtful = hasGuessedTime
     context.comparesNodes = rejected.allowsComparingNodes
