@@ -12,7 +12,7 @@ import Remote
 @main
 enum Nacoscope {
   /// The version shown by `--version` and in reports.
-  static let version = "0.7.0"
+  static let version = "0.8.0"
 
   static func main() { exitProcess(run(ProcessEnvironment.process(), PipelineEngine())) }
 

@@ -4,5 +4,5 @@ description: Follows a Nacos cluster, explains its faults, and sends alerts and 
 type: application
 keywords: [nacos, monitoring]
 # Both are the version of the program; tools/check/check-chart compares them.
-version: 0.7.0
-appVersion: 0.7.0
+version: 0.8.0
+appVersion: 0.8.0
