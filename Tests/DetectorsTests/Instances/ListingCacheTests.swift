@@ -16,13 +16,7 @@ struct ListingCacheTests {
 
   /// Each service has a provider that registered at 60 s.
   private static func scene() -> Scenario {
-    var scene = Scenario()
-    scene.isTicking = false
-    for node in 1...3 {
-      scene.life(node, .nodeStarting, at: 1)
-      scene.life(node, .nodeStarted, at: 20)
-      scene.add(node, .alive, .namingServer, at: 1)
-    }
+    var scene = MissingInstanceTests.scene()
     for (host, service) in services.enumerated() {
       scene.publish(service, client(host), owner: 1, at: 60)
     }

@@ -8,7 +8,7 @@ import Testing
 @Suite("Instances that only some nodes have when the logs end")
 struct MissingInstanceTests {
   /// Three nodes whose logs begin with their starts.
-  private static func scene() -> Scenario {
+  static func scene() -> Scenario {
     var scene = Scenario()
     scene.isTicking = false
     for node in 1...3 {
