@@ -76,7 +76,7 @@ struct ApplicationDirectoryTests {
         usual, "%t:123  %l 4711 --- [main] %c : %m", "05-03 %t:123  %l 4711 --- [main] %c : %m",
         "%t.123-[desk][sys]-- %l 4711 --- [main] %c : %m", "%t [main] %l %c - %m",
         "24-05-03.%t.123 [main] %l %c - %m", "2024-05-03 %t:123 [main] %l %c - %m",
-        "[03/05/24 %t:123 CST] main %l %c: %m", "2024/05/03-%t [main] %l %c - %m",
+        "[23/05/24 %t:123 CST] main %l %c: %m", "2024/05/03-%t [main] %l %c - %m",
         "%t.123 [main] %l%c - [run,61] - %m",
         "[2024-05-03 %t,123] [id] [%l] [%c] Shop[61] - %m",
         "[2024-05-03 %t,123][%l] [7] - %c  [  79]: %m", "%t.123 [main] %l %c - [trace] %m",

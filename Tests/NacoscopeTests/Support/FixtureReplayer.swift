@@ -99,7 +99,7 @@ final class FixtureReplayer {
       held += line
       held.append(10)
     }
-    if bytes.last == 10 { held.removeLast() }
+    if bytes.isEmpty || bytes.last == 10 { held.removeLast() }
     own.append((at ?? 0, held))
     if !waiting.isEmpty { own[0].1 = waiting + own[0].1 }
     if at == nil { own[0].0 = records.map(\.at).min() ?? 0 }
