@@ -198,11 +198,13 @@ package struct ListingStore: Sendable {
   private mutating func chooseTraced(
     _ replays: [ServiceReplay], _ cluster: ClusterState, _ traceFilter: inout some TraceFilter
   ) {
+    // Every node names the same instances.
+    var seen: Set<UInt64> = []
     for replay in replays {
       var named = replay.transitions.map { ($0.instance, $0.client) }
       named += replay.state.instances.keys.sorted { $0.rawValue < $1.rawValue }.map { ($0, .none) }
       named += replay.state.clients.keys.sorted { $0.rawValue < $1.rawValue }.map { (.none, $0) }
-      for (instance, client) in named {
+      for (instance, client) in named where seen.insert(instance.key(with: client)).inserted {
         guard let index = traceFilter.first(replay.service, instance, client, cluster.names),
           let key = key(replay.service, instance, client, cluster)
         else { continue }
