@@ -14,8 +14,8 @@ package final class ListingCache {
 
   /// How long a service must have been quiet for its verdict to be kept, and for how long it is kept, in ms.
   ///
-  /// By then Nacos has spread each change. The second limit is for proofs that no line of the service brings, such as that a
-  /// log had no gap.
+  /// By then Nacos has spread each change, and a provider that was cut off has had time to come back. The second limit is for
+  /// proofs that no line of the service brings, such as that a log had no gap.
   private static let quietMs = OwnDuration.minutes(1)
 
   private var verdicts: [ServiceID: Verdict] = [:]
@@ -38,7 +38,7 @@ package final class ListingCache {
         return known.listings
       }
       let listings = judge(selection)
-      if listings.isSettled {
+      if !listings.hasOpen {
         verdicts[selection.service] = Verdict(
           listings: listings, fingerprint: fingerprint, moment: history.moment)
       }

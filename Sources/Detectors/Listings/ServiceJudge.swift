@@ -23,24 +23,12 @@ struct ServiceListings {
   var omittedRowCount = 0
   /// True if the service has no healthy instance at the end without the dropped ones.
   var isEmptied = false
-  /// False if time alone may change these results.
-  var isSettled = false
-}
 
-extension ServiceListings {
-  /// True if a node still lists an instance wrongly, or lacks a change.
-  fileprivate var hasOpen: Bool {
+  /// True if a node still lists an instance wrongly or lacks a change, which time alone makes longer.
+  var hasOpen: Bool {
     let all = Array(deliveries.values) + changes.map(\.deliveries)
-    return !drops.isEmpty || !batchRows.isEmpty || rows.borrowed.contains { $0.to == nil }
+    return !batchRows.isEmpty || rows.borrowed.contains { $0.to == nil }
       || all.contains { $0.borrowed.contains { $0.isOngoing } }
-  }
-}
-
-extension ProviderLife {
-  /// True if its next stage can begin without a line: it lives on heartbeats, or a fault has cut it off.
-  fileprivate var runsOnTimers: Bool {
-    let stage = stages.last.kind
-    return connections.isEmpty ? stage.shouldBeListed != false : stage == .vanished
   }
 }
 
@@ -97,8 +85,6 @@ final class ServiceJudge {
     rows.removeLast(selection.batchRows.count)
     listings.rows = rows
     listings.isEmptied = extent.isEmptied(selection.service, by: listings.drops, tracks: tracks)
-    listings.isSettled =
-      !listings.hasOpen && !built.borrowed.contains { $0.record.life?.runsOnTimers == true }
     return listings
   }
 
