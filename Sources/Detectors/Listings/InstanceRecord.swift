@@ -42,7 +42,8 @@ package struct InstanceRecord {
   ) {
     (key, self.life, writes, self.requests) = (listings.key, life, listings.writes, requests)
     tracks = history.whileServing(
-      listings.tracks, life, !isSparse ? .all : requests.isEmpty ? .nearChanges : .duringLife)
+      listings.tracks, life, !isSparse ? .all : requests.isEmpty ? .nearChanges : .duringLife,
+      lastRequest: requests.last?.operation.span?.to)
     tracksWithPauses = zip(tracks, listings.tracks).map { served, whole in
       let pauses = served.ranges { $0.reason == .paused }
       guard !pauses.isEmpty else { return served }

@@ -16,7 +16,7 @@ struct ListingCacheTests {
 
   /// Each service has a provider that registered at 60 s.
   private static func scene() -> Scenario {
-    var scene = MissingInstanceTests.scene()
+    var scene = Scenario.justStarted()
     for (host, service) in services.enumerated() {
       scene.publish(service, client(host), owner: 1, at: 60)
     }
@@ -61,6 +61,17 @@ struct ListingCacheTests {
     #expect(Self.judged(scene, at: 210, cache) == ["orders"])
     #expect(Self.judged(scene, at: 300, cache) == Self.services)
     #expect(Self.judged(scene, at: 310, cache) == ["orders"])
+  }
+
+  @Test("include that of an HTTP provider only while it changes")
+  func httpProvider() {
+    let (cache, client) = (ListingCache(), "10.0.2.1:8080#true")
+    var scene = Scenario.justStarted()
+    _ = scene.instance("payments", "10.0.2.1:8080")
+    for node in 1...3 { scene.change(node, "payments", client, at: 60) }
+    #expect([200, 210].map { Self.judged(scene, at: $0, cache) } == [["payments"], []])
+    scene.remove(1, "payments", client, at: 215)
+    #expect(Self.judged(scene, at: 220, cache) == ["payments"])
   }
 
   @Test("are all when a node problem begins or ends, and none while it goes on")

@@ -7,18 +7,6 @@ import Testing
 
 @Suite("Instances that only some nodes have when the logs end")
 struct MissingInstanceTests {
-  /// Three nodes whose logs begin with their starts.
-  static func scene() -> Scenario {
-    var scene = Scenario()
-    scene.isTicking = false
-    for node in 1...3 {
-      scene.life(node, .nodeStarting, at: 1)
-      scene.life(node, .nodeStarted, at: 20)
-      scene.add(node, .alive, .namingServer, at: 1)
-    }
-    return scene
-  }
-
   private static func summary(_ scene: Scenario, _ kind: WrongListing.Kind = .missing) -> [String] {
     var scene = scene
     for node in 1...3 { scene.add(node, .alive, .namingServer, at: 120) }
@@ -34,7 +22,7 @@ struct MissingInstanceTests {
 
   @Test("A provider that deregistered is stale where it stays, and not missing on the other nodes")
   func deregistered() {
-    var scene = Self.scene()
+    var scene = Scenario.justStarted()
     let client = "\(Scenario.at(59).milliseconds)_10.0.1.1_40000"
     for node in 1...3 { scene.change(node, "orders", client, at: node == 1 ? 60 : 61) }
     for node in 1...2 { scene.remove(node, "orders", client, at: node == 1 ? 80 : 81) }
@@ -46,7 +34,7 @@ struct MissingInstanceTests {
     "Each instance lists the nodes that lack it, even those that never log its service"
   )
   func split() {
-    var scene = Self.scene()
+    var scene = Scenario.justStarted()
     for (nodes, address) in [
       ([1, 2], "10.0.1.1:8080"), ([3], "10.0.1.3:8080"), ([1, 2, 3], "10.0.1.2:8080"),
     ] {
@@ -65,7 +53,7 @@ struct MissingInstanceTests {
     "An instance that a node never loads keeps the rows of its last starts, with any number of threads",
     arguments: [(starts: 8, omitted: 0), (starts: 30, omitted: 19)], [1, 3])
   func repeatedStarts(_ expected: (starts: Int, omitted: Int), threads: Int) {
-    var scene = Self.scene()
+    var scene = Scenario.justStarted()
     for (host, service) in ["orders", "stock"].enumerated() {
       let client = "\(Scenario.at(59).milliseconds)_10.0.1.\(host + 1)_40000"
       scene.publish(service, client, owner: 1, at: 60)
@@ -86,6 +74,33 @@ struct MissingInstanceTests {
     #expect(table.omittedRowCount == 2 * expected.omitted)
     #expect(table.rows.count == 2 * (expected.starts - expected.omitted))
     #expect(table.rows.suffix(2).allSatisfy { $0.to == nil && $0.mechanism == .notLoaded })
+  }
+
+  @Test(
+    "An instance that a node lacks through many pauses gets a new row only after the first ten",
+    arguments: [(pauses: 8, rows: 9), (pauses: 30, rows: 11)], [true, false])
+  func repeatedPauses(_ expected: (pauses: Int, rows: Int), isOver: Bool) throws {
+    var scene = Scenario.justStarted()
+    let client = "\(Scenario.at(59).milliseconds)_10.0.1.1_40000"
+    scene.connect(1, client, at: 60)
+    scene.synced(2, client, at: 61)
+    for node in 1...2 { scene.change(node, "orders", client, at: 59.1 + Double(node)) }
+    let end = Double(expected.pauses + 1) * 300
+    for time in stride(from: 70, through: end, by: 10) {
+      for node in 1...3 { scene.add(node, .alive, .namingServer, at: time) }
+    }
+    let pauses = stride(from: 300, to: end, by: 300).map { start in
+      NodeProblem(
+        kind: .paused, nodes: [NodeID(3)], began: Scenario.at(start),
+        ended: Scenario.at(start + 20), isOver: isOver || start + 300 < end, verdict: .proved)
+    }
+    let history = ClusterHistory(scene.judged(to: end).clusterState, problems: pauses)
+    let rows = ListingTable(InstanceRecords(history)).rows
+    let last = try #require(rows.last)
+    #expect(rows.allSatisfy { $0.kind == .missing && $0.node == NodeID(3) })
+    // A pause that goes on still ends the last row.
+    #expect(last.to == (isOver ? nil : Scenario.at(end - 300)))
+    #expect(rows.count == (isOver ? expected.rows : min(expected.pauses, expected.rows)))
   }
 
   @Test("A node whose log begins mid-run is not reported as lacking an instance")

@@ -42,4 +42,16 @@ extension Scenario {
   package mutating func life(_ node: Int, _ kind: EventKind, at seconds: Double) {
     add(node, kind, .nacos, at: seconds)
   }
+
+  /// Three nodes whose logs begin with their starts, and have no periodic lines.
+  package static func justStarted() -> Scenario {
+    var scene = Scenario()
+    scene.isTicking = false
+    for node in 1...3 {
+      scene.life(node, .nodeStarting, at: 1)
+      scene.life(node, .nodeStarted, at: 20)
+      scene.add(node, .alive, .namingServer, at: 1)
+    }
+    return scene
+  }
 }

@@ -1,5 +1,5 @@
 import Events
-import Primitives
+package import Primitives
 
 // Leaves the time in which a node did not serve out of the tracks.
 extension ClusterHistory {
@@ -15,9 +15,16 @@ extension ClusterHistory {
   /// The number of absences of one node from which it pays to look for calm periods.
   private static let manyAbsences = 4
 
+  /// The number of a node's pauses that interrupt a track after the last change of its instance.
+  ///
+  /// A node keeps its lists through a pause. A listing that stays wrong would otherwise begin anew after each one, and
+  /// the number of wrong listings would grow with the square of the time.
+  private static let maxOutlastedPauses = 10
+
   /// The tracks without the time in which a node gave nobody a list.
   package func whileServing(
-    _ tracks: [ListingTrack], _ life: ProviderLife?, _ selection: AbsenceSelection
+    _ tracks: [ListingTrack], _ life: ProviderLife?, _ selection: AbsenceSelection,
+    lastRequest: Instant? = nil
   ) -> [ListingTrack] {
     var tracks = tracks
     let before = tracks
@@ -28,8 +35,11 @@ extension ClusterHistory {
     {
       calm = calmPeriods(in: tracks, life)
     }
+    let changes = tracks.map(\.since) + [life?.stages.all.last?.from, lastRequest]
+    let lastChange = changes.compactMap(\.self).max() ?? .distantPast
     for node in tracks.servers {
-      hideAbsences(in: &tracks[node], on: node, before, during: period, except: calm)
+      hideAbsences(
+        in: &tracks[node], on: node, before, during: period, except: calm, lastChange: lastChange)
     }
     return tracks
   }
@@ -73,7 +83,7 @@ extension ClusterHistory {
   /// Makes the state unknown while a node served no list, or its logs do not cover the time.
   private func hideAbsences(
     in track: inout ListingTrack, on node: NodeID, _ all: [ListingTrack],
-    during period: Range<Instant>, except calm: [Range<Instant>]
+    during period: Range<Instant>, except calm: [Range<Instant>], lastChange: Instant
   ) {
     func hide(_ reason: ListingReason, from: Instant, to: Instant = .distantFuture, since: Instant?)
     {
@@ -94,10 +104,15 @@ extension ClusterHistory {
       let next = muted.until.flatMap { end in own.steps.first { $0.from > end }?.from }
       hide(.logMuted, from: muted.from, to: next ?? .distantFuture, since: muted.from)
     }
+    var outlastedPauses = 0
     for absence in absences[node]
     where absence.from == .distantPast
       || absence.from < period.upperBound && absence.to > period.lowerBound
     {
+      if absence.reason == .paused, absence.from > lastChange, absence.to <= moment {
+        outlastedPauses += 1
+        if outlastedPauses > Self.maxOutlastedPauses { continue }
+      }
       if calm.contains(where: { $0.lowerBound < absence.from && absence.to < $0.upperBound }) {
         continue
       }
