@@ -291,6 +291,11 @@ extension DiscoveredFile {
 
   package var isNamedLog: Bool { DiscoveredFile.isNamedLog(path) }
 
+  /// Whether the file has only white space, as a log has that was emptied with `echo >`.
+  package var isBlank: Bool {
+    size == Int64(probe.head.count) && probe.head.allSatisfy(" \t\r\n".utf8.contains)
+  }
+
   /// Beside other logs, a GC log under another name may be that of an application.
   var isNamedCollectorLog: Bool { LogKind.of(fileName: path.text) == .jvm && isCollectorLog }
 

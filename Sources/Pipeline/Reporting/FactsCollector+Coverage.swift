@@ -194,8 +194,10 @@ extension FactsCollector {
       return Set(files.filter { paths.contains(Path($0.sourceName)) }.map(\.shown))
     }
     let explicit = called(plan.sources.map(\.path)).subtracting(called(errors.map(\.source)))
+    let blank = Set(files.filter { $0.size > 0 && $0.isBlank }.map(\.shown))
     return skipped.compactMap { row in
       guard row.reason == .unrecognised || row.reason == .binary, row.bytes > 0,
+        !blank.contains(row.file.unredacted),
         explicit.contains(row.file.unredacted)
           || FactsCollector.isNamedAsNacosLog(row.file.unredacted)
       else { return nil }
@@ -203,10 +205,13 @@ extension FactsCollector {
     }
   }
 
-  /// Whether a file has a Nacos log name, not counting the JVM's GC log (`nacos_gc.log.0`).
+  /// Whether a file has the name of a Nacos log whose lines begin with a timestamp.
+  ///
+  /// Those of the JVM's GC log (`nacos_gc.log.0`) and of `config-pull-check.log` need not, and no rule misses them.
   private static func isNamedAsNacosLog(_ shown: String) -> Bool {
     let name = shown.split(separator: "/").last.map(String.init) ?? shown
-    return !name.hasPrefix("nacos_gc") && LogKind.of(fileName: name) != .unknown
+    let hasOwnFormat = ["nacos_gc", "config-pull-check"].contains(where: name.hasPrefix)
+    return !hasOwnFormat && LogKind.of(fileName: name) != .unknown
   }
 
   func late(_ texts: some EvidenceLoader) -> [Facts.LateRecordSummary] {

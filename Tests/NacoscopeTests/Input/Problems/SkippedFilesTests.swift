@@ -73,6 +73,25 @@ struct SkippedFilesTests {
     }
   }
 
+  @Test(
+    "an emptied log and config-pull-check.log are no input problem, in follow either",
+    arguments: [
+      ("naming-raft.log", "\n"), ("naming-raft.log", " \r\n"),
+      (
+        "config-pull-check.log",
+        "app.yml+DEFAULT_GROUP|10.0.0.1|5d41402abc4b2a76b9719d911017c592|2026-11-23 07:30:48\n"
+      ),
+    ])
+  func harmless(name: String, text: String) throws {
+    try Fixture("delete-had-no-effect").withCopy { copy in
+      try Data(text.utf8).write(to: copy.appendingPathComponent("node2/" + name))
+      for command in [["analyze"], ["follow", "--until-idle", "0"]] {
+        let answer = try ToolRunner.run(command + [copy.path, "--fail-on", "never"])
+        #expect(answer.status == 0 && !answer.err.contains("no line recognised"), "\(answer.err)")
+      }
+    }
+  }
+
   @Test("an explicitly named unrecognised file exits with 2", arguments: [true, false])
   func explicit(_ isStamped: Bool) throws {
     try ScratchDirectory.with { folder in
