@@ -198,13 +198,18 @@ package struct ListingStore: Sendable {
   private mutating func chooseTraced(
     _ replays: [ServiceReplay], _ cluster: ClusterState, _ traceFilter: inout some TraceFilter
   ) {
-    // Every node names the same instances.
+    // Every node names the same instances, so only the first has many to sort.
     var seen: Set<UInt64> = []
+    func isNew(_ instance: InstanceID, _ client: ClientID) -> Bool {
+      seen.insert(instance.key(with: client)).inserted
+    }
     for replay in replays {
-      var named = replay.transitions.map { ($0.instance, $0.client) }
-      named += replay.state.instances.keys.sorted { $0.rawValue < $1.rawValue }.map { ($0, .none) }
-      named += replay.state.clients.keys.sorted { $0.rawValue < $1.rawValue }.map { (.none, $0) }
-      for (instance, client) in named where seen.insert(instance.key(with: client)).inserted {
+      var named = replay.transitions.map { ($0.instance, $0.client) }.filter(isNew)
+      let instances = replay.state.instances.keys.filter { isNew($0, .none) }
+      let clients = replay.state.clients.keys.filter { isNew(.none, $0) }
+      named += instances.sorted { $0.rawValue < $1.rawValue }.map { ($0, .none) }
+      named += clients.sorted { $0.rawValue < $1.rawValue }.map { (.none, $0) }
+      for (instance, client) in named {
         guard let index = traceFilter.first(replay.service, instance, client, cluster.names),
           let key = key(replay.service, instance, client, cluster)
         else { continue }

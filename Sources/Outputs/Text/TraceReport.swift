@@ -79,12 +79,14 @@ package struct TraceReport {
       // The original timestamp and the log's name follow from the location.
       (isNarrow ? [all[0], all[2], all[4]] : all).map { writer.line($0) }
     }
-    // The bar preserves the last column's padding.
-    let fronts = TextColumns.table(cells.map { $0 + ["|"] }).map { String($0.dropLast(2)) }
+    let widths = TextColumns.columnWidths(cells)
+    func front(_ index: Int) -> String {
+      zip(cells[index], widths).map(TextColumns.padded).joined(separator: "  ") + " "
+    }
     var text = ""
     var day = ""
     var minute: Int64?
-    let indent = TextColumns.width(fronts[0])
+    let indent = TextColumns.width(front(0))
     let lineBreak = "\n" + String(repeating: " ", count: indent)
     for (index, row) in rows.enumerated() {
       var date = day
@@ -92,10 +94,10 @@ package struct TraceReport {
         (date, minute) = (String(clock.dateAndTime(at).prefix(10)), at / CivilCalendar.minute)
       }
       if index == 0 || date != day { text += date.isEmpty ? "\n" : "\n\(date)\n" }
-      if index == 0 { text += fronts[0] + writer.line(words(WordingHeading.what)) + "\n" }
+      if index == 0 { text += front(0) + writer.line(words(WordingHeading.what)) + "\n" }
       day = date
       let lines = lines(of: row, width: max(20, writer.width - indent)).map { writer.line($0) }
-      text += fronts[index + 1] + lines.joined(separator: lineBreak) + "\n"
+      text += front(index + 1) + lines.joined(separator: lineBreak) + "\n"
     }
     return text
   }

@@ -56,16 +56,18 @@ extension BatchRun {
     let others = searchedRows(excluding: listed) { source in
       source.run.reader.mentions?.all.filter { $0.isExact || trace.subject.isPart } ?? []
     }
-    let rows = BatchRun.merged(BatchRun.merged(written, workedOut), others)
-    guard let end = analyzer.lastAt else { return rows }
-    return rows.filter { plan.window.contains($0.at, end: end) }
+    var rows = BatchRun.merged(BatchRun.merged(written, workedOut), others)
+    if let end = analyzer.lastAt { rows.removeAll { !plan.window.contains($0.at, end: end) } }
+    return rows
   }
 
   /// Merges two sorted lists of `trace` output lines by time; a line without a time stays after its predecessor.
   private static func merged(
     _ rows: [TraceRow], _ others: [TraceRow]
   ) -> [TraceRow] {
+    guard !others.isEmpty else { return rows }
     var all: [TraceRow] = []
+    all.reserveCapacity(rows.count + others.count)
     var remaining = others[...]
     for row in rows {
       while let next = remaining.first, let at = row.at, at > next.at ?? Int64.min {
@@ -73,7 +75,8 @@ extension BatchRun {
       }
       all.append(row)
     }
-    return all + remaining
+    all += remaining
+    return all
   }
 
   /// Returns the rows for the mentions in each source, sorted by time and node.

@@ -22,8 +22,8 @@ package enum TextColumns {
     text + String(repeating: " ", count: max(0, width - TextColumns.width(text)))
   }
 
-  /// Formats rows as lines of aligned columns, separated by two spaces and without trailing spaces.
-  package static func table(_ rows: [[String]]) -> [String] {
+  /// The width of the widest cell in each column.
+  package static func columnWidths(_ rows: [[String]]) -> [Int] {
     var widths: [Int] = []
     for row in rows {
       for (i, cell) in row.enumerated() {
@@ -31,6 +31,12 @@ package enum TextColumns {
         widths[i] = max(widths[i], width(cell))
       }
     }
+    return widths
+  }
+
+  /// Formats rows as lines of aligned columns, separated by two spaces and without trailing spaces.
+  package static func table(_ rows: [[String]]) -> [String] {
+    let widths = columnWidths(rows)
     return rows.map { row in
       var line = ""
       for (i, cell) in row.enumerated() {
