@@ -111,8 +111,10 @@ class Operations(Cluster):
         pick, world = self.pick, self.world
         for i in self.back.pop(second, ()) if second + 4 <= self.seconds else ():
             client, s, owner = world.grpc[i]
-            self.away.discard(i)
-            self.at(second * 1000 + pick.randrange(1000), self.publish, owner, client, s)
+            ms = second * 1000 + pick.randrange(1000)
+            self.at(ms, self.publish, owner, client, s)
+            # It may leave again once the peers have it; the two syncs could otherwise arrive in the wrong order.
+            self.at(ms + 1200, lambda _, returned: self.away.discard(returned), i)
         for _ in range(changes):
             if not self.turns:                   # nobody leaves again before all others did
                 self.turns = pick.sample(range(len(world.grpc)), len(world.grpc))
