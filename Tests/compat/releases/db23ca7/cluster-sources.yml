@@ -1,0 +1,2 @@
+name: pay
+sources: [../../captures/2.3.2/sync-delay]
