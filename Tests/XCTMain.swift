@@ -1,3 +1,4 @@
+import Glibc
 import Testing
 
 /// The entry point of the tests.
@@ -6,6 +7,8 @@ import Testing
 @main
 enum TestRunner {
   static func main() async {
+    // As in the program, a write to a child that has exited must fail, and not end the process.
+    signal(SIGPIPE, SIG_IGN)
     await __swiftPMEntryPoint() as Never
   }
 }

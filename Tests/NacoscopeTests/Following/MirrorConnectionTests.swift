@@ -81,8 +81,6 @@ struct MirrorConnectionTests {
     try ScratchDirectory.with { folder in
       let node = try connection("a", in: folder)
       try synchronize(node)
-      // As in the tool, a write to the dead shell must only fail.
-      signal(SIGPIPE, SIG_IGN)
       kill(try process(in: folder), SIGKILL)
       try Data("last".utf8).write(to: folder.appendingPathComponent("logs/nacos.log"))
       try synchronize(node)

@@ -30,7 +30,6 @@ enum ToolRunner {
   /// The command has no standard input, and the output of the programs that it starts is not captured.
   static func run(_ words: [String]) throws -> ProcessResult {
     if let tool = Sweep.tool { return try run(tool, words) }
-    _ = ignoresClosedPipes
     let out = Mutex<[UInt8]>([])
     let err = Mutex<[UInt8]>([])
     var environment = ProcessEnvironment(
@@ -47,9 +46,6 @@ enum ToolRunner {
       out: out.withLock { String(decoding: $0, as: UTF8.self) },
       err: err.withLock { String(decoding: $0, as: UTF8.self) })
   }
-
-  /// As in the program, a child that exits before reading its input must not end the process.
-  private static let ignoresClosedPipes: Void = { signal(SIGPIPE, SIG_IGN) }()
 
   /// Runs a program to its end; stdin is empty.
   static func run(_ program: String, _ words: [String]) throws -> ProcessResult {
