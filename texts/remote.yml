@@ -46,5 +46,5 @@ FetchWords:
     en: '{node}: the local copy has reached {size}, so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)'
     zh: '{node}：本地副本已达到 {size}，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）'
   mirrorOverflow:
-    en: 'more than {size} arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB'
-    zh: '一次传来的数据超过 {size}，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB'
+    en: 'more than {size} arrived at once, and the oldest part was not analysed; raise NACOSCOPE_MIRROR_MIB'
+    zh: '一次传来的数据超过 {size}，最旧的部分未被分析；请调大 NACOSCOPE_MIRROR_MIB'

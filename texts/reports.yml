@@ -245,6 +245,7 @@ WordingVerdict:
   toCheck: {en: '{count} {count|thing|things} to check.', zh: '{count} 项待确认。'}
   both: {en: '{count} {count|thing|things} left to do, {checks} to check.', zh: '{count} 项待处理，{checks} 项待确认。'}
   noTask: {en: 'Nothing to do now.', zh: '目前无需处理。'}
+  noTaskInPeriod: {en: 'No task found in the period that was read.', zh: '在已读取的时段内未发现待处理事项。'}
   noIncident: {en: 'No incident.', zh: '未发生故障。'}
   over: {en: '{count} {count|incident|incidents}, over.', zh: '{count} 起故障，已结束。'}
   overSince: {en: '{count} {count|incident|incidents}, over since {time}.', zh: '{count} 起故障，已于 {time} 结束。'}
@@ -779,7 +780,6 @@ WordingNote:
   runsRelease: {en: '{nodes} {nodes|runs|run} {version}', zh: '{nodes} 为 {version}'}
   sampleDuration: {en: 'N s', zh: 'N 秒'}
   nothingWrong: {en: 'Nothing went wrong in these logs.', zh: '就现有日志而言，未发现异常。'}
-  nothingWrongLately: {en: 'Nothing went wrong in the newest logs.', zh: '就最新的日志而言，未发现异常。'}
   nothingRead: {en: 'No Nacos server log was recognised in the input.', zh: '输入中没有识别到 Nacos 服务端日志。'}
   limits: {en: 'Logs of {nodes} are missing or incomplete, so some checks were not possible: see “{section}”.', zh: '{nodes} 的日志缺失或不完整，部分检查无法进行，见“{section}”。'}
   alike: {en: '(and {count} similar)', zh: '（另有 {count} 个同类事件）'}
@@ -835,10 +835,12 @@ WordingScope:
   rolling:
     en: 'This report covers the time since {time}. It has older problems only while they are open.'
     zh: '本报告涵盖 {time} 以来的时间；更早的问题只保留尚未解决的。'
-  readFrom:
-    en: 'Reading began at {time}. Older tasks are unknown, and incidents can have other numbers than in the whole logs.'
-    zh: '日志从 {time} 开始读取。更早的待办事项无从得知，故障序号也可能与读取全部日志时不同。'
-  older: {en: 'Older logs were skipped; use {options} to read them.', zh: '另有更早的日志未纳入；使用 {options} 可查看。'}
+  olderUnread:
+    en: 'Older logs were not read, so tasks from before {time} are unknown. Use {option} to read them.'
+    zh: '更早的日志未读取，{time} 之前的待办事项无从得知。使用 {option} 可读取它们。'
+  olderUnfetched:
+    en: 'Older logs were not read, so tasks from before {time} are unknown. Give `--since` an earlier time to read more.'
+    zh: '更早的日志未读取，{time} 之前的待办事项无从得知。用 `--since` 指定更早的时间可读取更多。'
   ownOutputs: {en: 'Skipped, because nacoscope wrote it: {files}', zh: '由 nacoscope 写出，已忽略：{files}'}
   known: {en: 'known: {because}', zh: '已知：{because}'}
   knownUntil: {en: 'known until {until}: {because}', zh: '已知：{because}（至 {until}）'}

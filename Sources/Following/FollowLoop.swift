@@ -23,8 +23,6 @@ package struct FollowLoop: ~Copyable {
   /// The log time up to which all findings have been reported; nil if the state file has none.
   private var position: Int64?
   private var begins: LogStartTimes?
-  /// The age of the oldest open task at the last report, in ms.
-  private var openAgeMs: Int64 = 0
 
   private var notice: SystemdNotifier
   private var lastSave = MonotonicClock.milliseconds
@@ -63,12 +61,11 @@ package struct FollowLoop: ~Copyable {
   private var answers = (readCount: 0, fingerprint: 0, hasAny: false)
   private var hasCheckedNodeNames = false
   private var hasCheckedLimits = false
+  private var hasNamedOlderLogs = false
   private var progress: ProgressLines?
   package private(set) var isOver = false
 
   private static let position = "told-position/1"
-  /// The state section with the time from which a restart reads each node's logs.
-  private static let resumed = "read-from/1"
   /// How often to check for findings when no new events arrive, in ms.
   private static let idleCheckMs: Int64 = 5_000
   private static let maxIdleCheckMs: Int64 = 30_000
@@ -94,12 +91,7 @@ package struct FollowLoop: ~Copyable {
     position = Int64(String(decoding: sections[FollowLoop.position] ?? [], as: UTF8.self))
     begins = sections[LogStartTimes.section].flatMap { LogStartTimes(decoding: $0) }
     reporter = FollowReporter(session, sections: sections, position: position, begins: begins)
-    if plan.since == nil {
-      plan.resumed =
-        sections[FollowLoop.resumed].flatMap { LogStartTimes(decoding: $0) }?.begins
-      let pause = position.map { max(0, WallClock.milliseconds - $0) } ?? 0
-      plan.lookback = LiveSession.lookbackMs + pause
-    }
+    plan.followsFrom = position.map { Instant($0) } ?? .distantFuture
     live = LiveSession(
       plan, patterns, settings, session.processEnvironment, mark: position,
       differences: sections[RegistryMonitor.stateSection])
@@ -131,6 +123,13 @@ package struct FollowLoop: ~Copyable {
     guard !hasCheckedLimits, !facts.nodes.isEmpty else { return }
     hasCheckedLimits = true
     settings.checkLimits(facts)
+  }
+
+  /// Says once that older logs were left unread, since silence would look like a healthy cluster.
+  private mutating func nameOlderLogs(of facts: Facts) {
+    guard !hasNamedOlderLogs, let note = facts.olderLogsNote else { return }
+    hasNamedOlderLogs = true
+    if settings.verbosity != .quiet { session.processEnvironment.printMessage(note) }
   }
 
   private mutating func checkNodeNames() {
@@ -296,6 +295,7 @@ package struct FollowLoop: ~Copyable {
     reportedEventCount = analyzedEventCount
     if live.run.nodeCount > 0 { checkNodeNames() }
     checkLimits(against: report)
+    nameOlderLogs(of: report)
     warnOfRejectedInput(in: whole.facts)
     connectionReporter.recordOutages(in: whole.facts)
     adoptPast(beside: report)
@@ -308,10 +308,6 @@ package struct FollowLoop: ~Copyable {
     }
     if !lacksNode { begins = LogStartTimes(report) }
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
-    if let end = report.span.to {
-      openAgeMs =
-        end - (diagnosis.tasks.compactMap { $0.asFinding(among: []).interval.from }.min() ?? end)
-    }
     save(now, isNews: reporter.isChanged)
     if showsAll, !isReused { unpublished = (analyzed, live.run.finishedResults) }
     if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(whole) }
@@ -374,13 +370,7 @@ package struct FollowLoop: ~Copyable {
     sections[KnownIssueFilter.section] = known.encoded
     sections[LogStartTimes.section] = begins?.encoded
     sections[RegistryMonitor.stateSection] = live.monitor?.registry.lastingDifferences.json
-    if let position {
-      sections[FollowLoop.position] = Array(String(position).utf8)
-      // The next run can know of an open task only from its first lines.
-      let lookback = max(openAgeMs + LiveRun.minRetentionMs, LiveSession.lookbackMs)
-      let begins = live.run.begins(before: position, atMost: lookback)
-      sections[FollowLoop.resumed] = LogStartTimes(begins: begins).encoded
-    }
+    sections[FollowLoop.position] = position.map { Array(String($0).utf8) }
     state?.file.write(sections)
   }
 
@@ -422,6 +412,7 @@ package struct FollowLoop: ~Copyable {
     let report = diagnosis.facts
     checkNodeNames()
     checkLimits(against: report)
+    nameOlderLogs(of: report)
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {

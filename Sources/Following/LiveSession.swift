@@ -42,8 +42,6 @@ final class LiveSession {
   private var rescans = AdaptiveThrottle(
     minIntervalMs: 60_000, share: 3_000, maxIntervalMs: 600_000)
 
-  /// How much log history before the newest line is read at startup, in ms; no rule looks back further.
-  static let lookbackMs: Int64 = 6 * 3_600_000
   /// The longest sleep, in ms.
   static let idleMs: Int64 = 1_000
   /// How long writes are gathered before they are read, in ms.
@@ -192,6 +190,7 @@ final class LiveSession {
   /// For a final report, a node counts as lost unless its copy is complete up to the wall time `end`.
   private func updateConnections(finalAt end: Int64? = nil) {
     guard let mirrors else { return }
+    if mirrors.sources.contains(where: \.lacksOlderLogs) { run.plan.hasUnfetchedLogs = true }
     if mirrors.sources.count != run.plan.sources.count(where: { $0.mirror != nil }) {
       run.plan.setRemoteSources(mirrors.sources)
       restart()

@@ -74,7 +74,7 @@ package struct BatchRun {
     loggingTo eventLog: EventLog? = nil, after firstPassResult: FirstPassResult? = nil,
     knownMembers: [String: [String]] = [:]
   ) {
-    self.plan = plan
+    var plan = plan
     self.input = input
     self.found = found
     self.subject = subject
@@ -86,7 +86,8 @@ package struct BatchRun {
     var known = firstPassResult ?? FirstPassResult()
     known.clockChanges.merge(plan.clockSteps.mapValues(ClockChange.removing)) { $1 }
     var logs = SourceClassifier.sort(&discovery, given: given, known, &probe, patterns.patterns)
-    ReadingStart.skipOlderRecords(in: &logs, &discovery, plan)
+    plan.readingStart = ReadingStart.skipOlderRecords(in: &logs, &discovery, plan)
+    self.plan = plan
     if discovery.nodes.allSatisfy({ $0.role == .application }) {
       // The file name of a short paste is not the name of the application.
       let isPasted =
@@ -249,7 +250,7 @@ package struct BatchRun {
     handoff.restore(&analyzer.timeline)
     ahead.stop()
     if newClockStep == nil { analyzer.finish() }
-    if let again = passWithoutClockStep() ?? secondPass() ?? passUpToRelativeEnd() {
+    if let again = passWithoutClockStep() ?? secondPass() ?? passWithSettledTimes() {
       self = again
       return run(progress: progress)
     }
@@ -288,16 +289,20 @@ package struct BatchRun {
     return isSame ? nil : again
   }
 
-  /// Returns a pass that stops at `--until`, if the status is wanted for a time relative to the end of the logs.
-  private func passUpToRelativeEnd() -> BatchRun? {
-    guard plan.stopsAtUntil, plan.until?.isRelative == true, onDisk > 0,
+  /// Returns a pass with absolute times, if those relative to the end of the logs were needed before it was known.
+  ///
+  /// The status must stop at `--until`, and a trace must not be filled by the lines from before `--since`.
+  private func passWithSettledTimes() -> BatchRun? {
+    let isTraceFull = plan.since?.isRelative == true && analyzer.traces.contains { $0.dropped > 0 }
+    guard plan.stopsAtUntil && plan.until?.isRelative == true || isTraceFull, onDisk > 0,
       sources.allSatisfy(\.run.isOver), let end = analyzer.lastAt?.milliseconds
     else { return nil }
     var settled = plan
     (settled.since, settled.until) = (plan.since?.settled(end), plan.until?.settled(end))
     var probe = LogKindProbe(patterns.patterns)
     return BatchRun(
-      settled, patterns, found, input, &probe, after: firstPass, knownMembers: initialMembers)
+      settled, patterns, found, input, &probe, tracing: subject, after: firstPass,
+      knownMembers: initialMembers)
   }
 
   /// Extracts the events of one chunk into `slice` and interns their names.

@@ -42,16 +42,20 @@ package struct RunOptions: Sendable {
   package var stopsAtUntil = false
   /// Whether to skip logs that end long before the others begin; ignored if a time range is given.
   package var leavesOutOlder = false
-  /// How long before the newest line `follow` begins to read, in ms; nil reads all.
-  package var lookback: Int64?
-  /// If all sources are remote, the age in ms up to which their files were fetched.
-  package var maxFetchedAgeMs: Int64?
+  /// For `follow`, the time up to which an earlier run has reported, or else the distant future.
+  package var followsFrom: Instant?
+  /// The most that `ReadingStart` reads before the period beyond its shortest lead; only tests change it.
+  package var leadBytes = ReadingStart.leadBytes
+  /// Where the run has begun to read; nil until it has decided.
+  var readingStart: ReadingStart?
+  /// The time, by this machine's clock, from which the files of remote sources were fetched, up to the fetch.
+  package var fetchedPeriod: Range<Instant>?
+  /// Whether a remote source has logs from before `fetchedPeriod`.
+  package var hasUnfetchedLogs = false
   /// How long a live run keeps what is over, in ms.
   package var retentionMs = CivilCalendar.day
   /// How long after its end a result of a live run is final, in ms; no rule looks that far ahead.
   package var finalAfterMs = LiveRun.minRetentionMs
-  /// The local time in ms from which to read each node's logs, as chosen by an earlier analysis; overrides `lookback`.
-  package var resumed: [String: Int64]?
   /// Whether a JSON report is written, which lists the causes that were ruled out.
   package var listsAllCauses = true
   /// Whether an output counts the registrations and departures that all nodes showed in time.

@@ -213,10 +213,16 @@ package final class SyncDelays {
   /// Calls `body` with the deliveries of each change, and a function that makes the row for one.
   func eachChange(_ body: ([Facts.Delivery], (Facts.Delivery) -> Delay) -> Void) {
     var index = 0
+    let since = facts.askedSpan.lowerBound
     facts.operations.borrowed.visit { operation in
       guard operation.isAsked || operation.isOverdue, let kind = Change.Kind(operation.kind),
         let at = operation.began
       else { return }
+      // An older request can be in the facts only because its client runs on.
+      let done = operation.executedAt?.interval.to ?? at
+      guard operation.deliveries.reduce(done, { max($0, done + $1.milliseconds) }) >= since else {
+        return
+      }
       index += 1
       body(operation.deliveries) { delivery in
         Delay(

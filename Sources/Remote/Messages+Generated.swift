@@ -25,5 +25,5 @@ package enum FetchWords {
   package static func `unreadableFile`(name: some CustomStringConvertible) -> Bilingual { Bilingual("\(name) cannot be read", "无法读取 \(name)") }
   package static func `badMirrorLimit`(value: some CustomStringConvertible) -> Bilingual { Bilingual("NACOSCOPE_MIRROR_MIB: '\(value)' is not a size; give a number of MiB, such as 4096", "NACOSCOPE_MIRROR_MIB：'\(value)' 不是有效的大小；请写 MiB 数，例如 4096") }
   package static func `mirrorFull`(node: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { Bilingual("\(node): the local copy has reached \(size), so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)", "\(node)：本地副本已达到 \(size)，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）") }
-  package static func `mirrorOverflow`(size: some CustomStringConvertible) -> Bilingual { Bilingual("more than \(size) arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB", "一次传来的数据超过 \(size)，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB") }
+  package static func `mirrorOverflow`(size: some CustomStringConvertible) -> Bilingual { Bilingual("more than \(size) arrived at once, and the oldest part was not analysed; raise NACOSCOPE_MIRROR_MIB", "一次传来的数据超过 \(size)，最旧的部分未被分析；请调大 NACOSCOPE_MIRROR_MIB") }
 }

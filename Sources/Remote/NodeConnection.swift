@@ -43,4 +43,6 @@ package struct MirroredSource: Equatable, Sendable {
   package var failure: String?
   /// Whether the copy is empty because another address of the node includes this one.
   package var isRedundant = false
+  /// Whether the copy has left older logs behind.
+  package var lacksOlderLogs = false
 }

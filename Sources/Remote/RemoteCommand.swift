@@ -10,6 +10,8 @@ package struct RemoteCommand {
   private(set) var last = (at: Int64(0), size: Int64(0))
   private(set) var isOver = false
   private(set) var failure: RemoteFailure?
+  /// Whether a fetch has left older logs behind.
+  private(set) var lacksOlderLogs = false
   /// Whether standard input stays open while the command runs.
   var holdsInput = false
   private let words: [String]
@@ -68,6 +70,7 @@ package struct RemoteCommand {
     let status = child.pollStatus()
     if case let size = file.size, size > last.size { last = (now, size) }
     if let status {
+      lacksOlderLogs = child.capturedOutput.contains(Array(RemoteSource.olderLogsMark.utf8))
       end(
         RemoteFailure(
           program: program, status: status, errors: child.capturedOutput,

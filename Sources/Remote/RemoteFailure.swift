@@ -65,7 +65,7 @@ extension RemoteFailure {
   private static func errorMessage(in answer: [UInt8], hasFailed: Bool) -> String? {
     let empty = [
       "command terminated", "tar: Exiting", "changed as we read", "Defaulted container",
-      "Defaulting container", "to see all of the containers",
+      "Defaulting container", "to see all of the containers", RemoteSource.olderLogsMark,
     ]
     let lines = String(decoding: answer, as: UTF8.self).split(whereSeparator: \.isNewline)
       .filter { !empty.contains(where: $0.contains) }

@@ -46,10 +46,12 @@ package struct RemoteFetcher {
         )
       }
       let nodes = fetching.withoutOtherPods(results)
+      let cut = members.filter { jobs[$0].lacksOlderLogs }.map { remotes[$0].address }
       var source = given
       for (remote, file, failure) in nodes {
         source.location = remote.address
         source.node = (nodes.count == 1 ? given.node : nil) ?? remote.node(among: remotes)
+        source.lacksOlderLogs = cut.contains(remote.address)
         source.copy = fetching.archive(in: file)
         source.failure = failure.map { fetching.describe($0, at: remote) }
         lookup?.record(remote, as: source.node ?? remote.name, in: &pods)

@@ -51,7 +51,8 @@ package final class RemoteMirrors {
     nodes.map {
       MirroredSource(
         node: $0.status.node, address: $0.remote.address, directory: $0.mirror.directory.text,
-        failure: failure(of: $0.mirror), isRedundant: $0.mirror.isRedundant)
+        failure: failure(of: $0.mirror), isRedundant: $0.mirror.isRedundant,
+        lacksOlderLogs: $0.mirror.lacksOlderLogs)
     }
   }
 

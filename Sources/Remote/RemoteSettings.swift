@@ -26,6 +26,8 @@ package struct GivenSource: Sendable {
   /// The archive fetched for a remote source; `failure` explains why it is incomplete, if it is.
   package var copy: TemporaryFile?
   package var failure: String?
+  /// Whether the fetch has left older logs behind.
+  package var lacksOlderLogs = false
 
   package init(node: String?, location: String, typed: String) {
     (self.node, self.location, self.typed) = (node, location, typed)

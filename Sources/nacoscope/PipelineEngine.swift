@@ -335,8 +335,12 @@ class PipelineEngine: AnalysisEngine {
       (argument.failure, argument.isConfined) = (source.failure, processEnvironment.isConfined)
       return argument
     }
-    if options.sources.allSatisfy({ RemoteSource.isAddress($0.location) }) {
-      plan.maxFetchedAgeMs = options.remoteSettings(processEnvironment).maxAgeMinutes * 60_000
+    let now = Instant(processEnvironment.now * 1_000)
+    plan.fetchedPeriod =
+      now - options.remoteSettings(processEnvironment).maxAgeMinutes * 60_000..<now
+    plan.hasUnfetchedLogs = options.sources.contains(where: \.lacksOlderLogs)
+    if let bytes = processEnvironment.environment("NACOSCOPE_TEST_LEAD_BYTES").flatMap(Int64.init) {
+      plan.leadBytes = bytes
     }
     plan.sourceLocations = options.sources.map {
       Facts.Source(

@@ -2,14 +2,16 @@
 """Compares the cost of other commands with that of the short answer on the same logs, and exits with 1 above a limit.
 
     interfaces.py                     prints a markdown table
-    interfaces.py --week-hours 24     a day in place of the week, for a quick look; `--since` then misses its limit
+    interfaces.py --only since        only the row of `--since`
+    interfaces.py --week-hours 24 --since-gb 4     smaller logs, for a quick look; `--since` then misses its limit
 
 The commands take turns on one core, and each ratio is the median of the rounds. `verify` and `diff` read the JSON report of the
-week. They run once, because their memory does not vary. day.py writes the logs, to TMPDIR, which needs 4.5 GB.
+week. They run once, because their memory does not vary. day.py writes the logs, to TMPDIR, which needs 21 GB for `--since`.
 """
 
 # mypy: allow-untyped-calls
 import argparse
+import math
 import statistics
 import subprocess
 import sys
@@ -22,8 +24,11 @@ import day
 import measure
 
 MAX_TIME_RATIOS = {"trace": 1.5, "events": 3, "collect": 3}
-MAX_SINCE_RATIO = 1 / 8
+# On 20 GB, of which `--since` reads 2 GB more than its period.
+MAX_SINCE_RATIO = 1 / 5
 MAX_MEMORY_RATIO = 2
+# The hours from which the growth of the logs is measured.
+SAMPLE_HOURS = 6
 # A service that each corpus has throughout.
 TRACED = {"2.5.1": "cart-query", "faults": "media-rule"}
 
@@ -69,16 +74,23 @@ def rows_of_commands(name: str, work: Path, args: argparse.Namespace) -> Iterato
         yield time_row(logs, command, [runs[command] for runs in rounds], [runs["--brief"] for runs in rounds], limit)
 
 
-def rows_of_week(work: Path, args: argparse.Namespace) -> Iterator[Row]:
-    folder, report = work / "logs", work / "report.json"
-    logs = generate("2.5.1", folder, args.week_hours)
+def row_of_since(work: Path, args: argparse.Namespace) -> Row:
+    sample, folder = work / "sample", work / "logs"
+    day.generate(day.CORPORA["2.5.1"], sample, SAMPLE_HOURS)
+    hourly_bytes = sum(Path(file).stat().st_size for file in measure.files_of(sample)) / SAMPLE_HOURS
+    generate("2.5.1", folder, math.ceil(args.since_gb * 1e9 / hourly_bytes))
     whole, recent = [], []
     for _ in range(args.rounds):
         whole.append(run(args.tool, folder, "--brief", "--threads", "1"))
         recent.append(run(args.tool, folder, "--brief", "--threads", "1", "--since", "1h"))
-    yield time_row(logs, "--since 1h", recent, whole, MAX_SINCE_RATIO)
+    return time_row(f"2.5.1, {args.since_gb:g} GB", "--since 1h", recent, whole, MAX_SINCE_RATIO)
+
+
+def rows_of_week(work: Path, args: argparse.Namespace) -> Iterator[Row]:
+    folder, report = work / "logs", work / "report.json"
+    logs = generate("2.5.1", folder, args.week_hours)
+    analysis_mib = run(args.tool, folder, "--brief", "--threads", "1").peak_mib
     run(args.tool, folder, "--threads", "1", "-o", report)
-    analysis_mib = statistics.median(one.peak_mib for one in whole)
     for command, reports in {"verify": [report], "diff": [report, report]}.items():
         peak_mib = run(args.tool, command, *reports).peak_mib
         yield Row(logs, command, f"{peak_mib:.0f} MiB", peak_mib / analysis_mib, MAX_MEMORY_RATIO)
@@ -95,16 +107,21 @@ def main() -> None:
     parser.add_argument("--tool", default=str(day.ROOT / ".build/release/nacoscope"))
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--week-hours", type=float, default=168, metavar="HOURS")
+    parser.add_argument("--since-gb", type=float, default=20, metavar="GB")
+    parser.add_argument("--only", choices=["since"])
     parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between this file's `interfaces` markers")
     args = parser.parse_args()
-    if args.rounds < 1 or args.week_hours <= 0:
-        parser.error("--rounds and --week-hours must be positive")
+    if args.rounds < 1 or min(args.week_hours, args.since_gb) <= 0:
+        parser.error("--rounds, --week-hours and --since-gb must be positive")
     rows: list[Row] = []
-    for name in TRACED:
+    if not args.only:
+        for name in TRACED:
+            with tempfile.TemporaryDirectory() as work:
+                rows += rows_of_commands(name, Path(work), args)
         with tempfile.TemporaryDirectory() as work:
-            rows += rows_of_commands(name, Path(work), args)
+            rows += rows_of_week(Path(work), args)
     with tempfile.TemporaryDirectory() as work:
-        rows += rows_of_week(Path(work), args)
+        rows.append(row_of_since(Path(work), args))
     lines = table(rows, args.rounds)
     print("\n".join(lines))
     if args.write:

@@ -4,7 +4,7 @@ package import Primitives
 /// Decides whether the input is enough for an all-clear, and why not; `Diagnosis.Verdict` adds the findings.
 package enum AllClearCheck {
   // The input shows that all is well.
-  case nothingWrong, nothingWrongLately
+  case nothingWrong
   /// Less than a full all-clear: the report is narrowed, or a service became empty without a request.
   case noTask
   case answersAgree(nodes: Int, instances: Int)
@@ -14,7 +14,7 @@ package enum AllClearCheck {
   case rejectedInput, nothingRead, onlyCollections, onlyRequests, incomplete
   /// Rules or thresholds were changed, so that the logs may have problems that nothing looked for.
   case allFiltered
-  case noNamingLogs, searchResults, gaps
+  case noNamingLogs, searchResults, gaps, olderLogsUnread
   case notUnderstood(records: Int64, unknown: Int64)
   case nothingInRest, missingAnswers, notComparable
   /// There are so few lines that the answer says what they mean instead.
@@ -35,14 +35,14 @@ package enum AllClearCheck {
   /// True if only the filters or the choice of logs rule out an all-clear, and all that was given has been read.
   package var isOnlyNarrow: Bool {
     switch self {
-    case .allFiltered, .noNamingLogs, .gaps: true
+    case .allFiltered, .noNamingLogs, .gaps, .olderLogsUnread: true
     default: false
     }
   }
 
   var showsAllIsWell: Bool {
     switch self {
-    case .nothingWrong, .nothingWrongLately, .noTask, .answersAgree, .memberListsAgree,
+    case .nothingWrong, .noTask, .answersAgree, .memberListsAgree,
       .instanceListsAgree:
       true
     default: false
@@ -94,8 +94,8 @@ package enum AllClearCheck {
     }
     let isAll = facts.filters.isEmpty && unexplained.isEmpty
     guard facts.skippedWithErrors.isEmpty else { return isAll ? .nothingInRest : .incomplete }
-    guard isAll else { return .noTask }
-    return facts.older == nil ? .nothingWrong : .nothingWrongLately
+    guard facts.readFrom == nil else { return .olderLogsUnread }
+    return isAll ? .nothingWrong : .noTask
   }
 }
 

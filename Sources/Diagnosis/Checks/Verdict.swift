@@ -23,6 +23,8 @@ extension Diagnosis {
     package let basis: AllClearCheck
     /// True if no gap, unreadable file or full table can hide anything, and the logs show the subject.
     package let isFullyRead: Bool
+    /// True if older logs were left unread that may contradict the claim; exit statuses ignore it.
+    package let lacksOlderLogs: Bool
     /// The incidents that may not be over, although nothing is left of them.
     package let unprovedEnds: [Incident]
     /// True if the answer has an incident, a task or a serious risk about the subject.
@@ -31,7 +33,7 @@ extension Diagnosis {
     package let mayHaveTrouble: Bool
 
     package var isAllClear: Bool {
-      isFullyRead && basis.showsAllIsWell && !hasTrouble && !mayHaveTrouble
+      isFullyRead && !lacksOlderLogs && basis.showsAllIsWell && !hasTrouble && !mayHaveTrouble
     }
 
     fileprivate init(_ diagnosis: Diagnosis, _ claim: Claim) {
@@ -42,6 +44,7 @@ extension Diagnosis {
       isFullyRead =
         gaps.isEmpty && facts.inputProblems.isEmpty && !isTruncated
         && facts.connectionsWithoutListing.isEmpty
+      lacksOlderLogs = facts.readFrom != nil && (claim != .present || facts.registry == nil)
       unprovedEnds = diagnosis.incidents.filter { !$0.unprovedRepairs.isEmpty }
       let isPastRelevant = claim != .present
       hasTrouble =

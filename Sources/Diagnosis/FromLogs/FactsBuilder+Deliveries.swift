@@ -79,7 +79,8 @@ extension FactsBuilder {
     explanations.table.eachChange(over: limitMs) { one in
       let at = one.line.at
       guard listsTimelyChanges || one.deliveries.contains(where: { $0.lackedMs > limitMs }),
-        selection.includes(from: at, to: one.deliveries.reduce(at) { max($0, $1.from ?? at) }),
+        selection.includes(
+          from: at, to: one.deliveries.reduce(at) { max($0, $1.from ?? at + $1.lackedMs) }),
         at >= retention.horizon
       else { return }
       // The node that made a change has nothing to sync, unless its own list fails to show it.

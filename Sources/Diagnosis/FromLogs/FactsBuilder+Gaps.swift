@@ -1,17 +1,10 @@
-package import Primitives
-
 import Cluster
 import Detectors
 import Events
+import Primitives
 
 // Records the members, logs and periods that were not read.
 extension FactsBuilder {
-  /// Files were left out on purpose, because they were last written before the period of interest.
-  ///
-  /// `ms` is the length of that period, or nil if it is the whole span of the input. `appliesTo` says whether a log of
-  /// a node may be empty or absent only for that reason.
-  package typealias AgeLimit = (ms: Int64?, appliesTo: (InputText, LogKind) -> Bool)
-
   /// Fills `gaps`, and the gaps of each log.
   func addGaps(besides problems: [NodeProblem]) {
     guard hasServers, facts.input.hasRecords else { return }
@@ -79,7 +72,7 @@ extension FactsBuilder {
         guard !node.logs.isEmpty, log != .namingPush || !isV1(id) else { return false }
         // A node without subscribers has an empty push log, but an empty access log may be one that is switched off.
         return !node.logs.contains { $0.log == log.name && (log != .access || $0.bytes > 0) }
-          && ageLimit?.appliesTo(node.id, log) != true
+          && !mayBeOnlyOlder(node.id, log)
       }
       return lacking.isEmpty ? nil : Facts.Gap(kind: .log, nodes: lacking.map(\.0.id), log: log)
     }
@@ -90,7 +83,9 @@ extension FactsBuilder {
       !SyntheticTime.holds(from), !SyntheticTime.holds(to)
     else { return [] }
     let own = problems.filter { $0.nodes.contains(node) }
-    let horizon = ageLimit?.ms.map { Instant(to - $0) } ?? .distantPast
+    // Logs that were cut begin at different times, which is no gap in the period that was asked for.
+    let horizon =
+      facts.readFrom.map { max(Instant($0), selection.since ?? .distantPast) } ?? .distantPast
     return cluster.coverage.gaps(on: node, in: Instant(from)..<Instant(to))
       .filter { gap in gap.period.upperBound > horizon && !own.contains { $0.explains(gap) } }
       .map { gap in

@@ -26,7 +26,8 @@ package final class FactsBuilder {
   /// The service and the instance that the report will be narrowed to.
   package var askedNames: [String] = []
   package var search: Facts.Search?
-  package var ageLimit: AgeLimit?
+  /// Whether a log of a node may be empty or absent only because older lines were not read.
+  package var mayBeOnlyOlder: (InputText, LogKind) -> Bool = { _, _ in false }
   /// The ids of the node problems whose incidents reach into the selected time.
   var selectedCauses: Set<String> = []
   /// False if a log mixes the lines of several nodes.
@@ -158,12 +159,16 @@ package final class FactsBuilder {
     from assessment: LogAssessment, _ results: [OperationResult], standing: [Finding],
     problems: [NodeProblem]
   ) -> Shown {
-    let places = results.borrowed.indices { selection.includes($0.operation, under: retention) }
+    let places = selectedOperations(in: assessment)
+    let unresolved = Set(assessment.issues.map(\.operation))
     var findings: [Finding] = []
     findings.reserveCapacity(results.reduce(standing.count) { $0 + $1.findings.count })
     for place in places where !results[place].findings.isEmpty {
       let result = results[place]
-      let own = assessment.requests.findings(of: result).filter(selection.includes)
+      let isOpen = unresolved.contains(result.operation.id)
+      let own = assessment.requests.findings(of: result).filter {
+        isOpen ? selection.includes($0, lastingUntil: .distantFuture) : selection.includes($0)
+      }
       if result.fate.lostStateAt != nil { lostOfflineStates.insert(result.operation.id) }
       if let opener = own.first?.opener { requestKinds[opener.ref] = result.operation.kind }
       findings += own

@@ -8,6 +8,8 @@ package struct Selection {
   let until: Instant?
   private let only: Set<String>
   private let skip: Set<String>
+  /// The rules of the findings that are tasks, by their start in ms; a task goes on after its last line.
+  fileprivate var tasks: [Int64: [String]] = [:]
 
   package init(
     since: Instant? = nil, until: Instant? = nil, only: Set<String> = [], skip: Set<String> = []
@@ -33,7 +35,12 @@ package struct Selection {
   }
 
   func includes(_ finding: Finding) -> Bool {
-    includes(finding.rule) && includes(from: finding.began, to: finding.ended)
+    let isTask = tasks[finding.began.milliseconds]?.contains(finding.rule.rawValue) == true
+    return includes(finding, lastingUntil: isTask ? .distantFuture : finding.ended)
+  }
+
+  func includes(_ finding: Finding, lastingUntil end: Instant) -> Bool {
+    includes(finding.rule) && includes(from: finding.began, to: end)
   }
 
   func includes(_ rule: Rule) -> Bool {
@@ -73,9 +80,45 @@ extension FactsBuilder {
       selection.includes(beginning: Instant($0.start))
     }
     selectedCauses = Set(begun.map(\.id))
+    for case .finding(let finding) in whole.tasks.map(\.source) {
+      if let from = finding.interval.from {
+        selection.tasks[from, default: []].append(finding.rule)
+      }
+    }
     var part = build(assessment, texts: texts)
     part.relate(to: whole)
     return part
+  }
+
+  /// The indices of the operations of the time range, and of the older ones whose effects reach into it.
+  func selectedOperations(in assessment: LogAssessment) -> [Int] {
+    guard let since = selection.since else {
+      return assessment.results.borrowed.indices {
+        selection.includes($0.operation, under: retention)
+      }
+    }
+    var wrong = Set(assessment.issues.map(\.operation))
+    assessment.listings.rows.borrowed.visit {
+      if $0.end >= since { wrong.formUnion($0.operations) }
+    }
+    return assessment.results.borrowed.indices { result in
+      guard retention.shows(result.operation), let span = result.operation.span,
+        selection.includes(beginning: span.from)
+      else { return false }
+      return span.to >= since || wrong.contains(result.operation.id)
+        || result.deliveries.contains { span.to + $0.lackedMs >= since }
+        || clientRuns(after: result, at: since)
+    }
+  }
+
+  /// True if the client of an instance that was told to go still sent heartbeats, or was connected.
+  private func clientRuns(after result: OperationResult, at time: Instant) -> Bool {
+    guard result.heartbeats.isEmpty else {
+      return result.heartbeats.contains { $0.last.at >= time }
+    }
+    let signs =
+      [signsOfLife(after: result)] + result.operation.candidates.map { signsOfLife(of: $0, result) }
+    return signs.compactMap { $0?.connection }.contains { $0.until ?? .max >= time.milliseconds }
   }
 
   func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {

@@ -65,6 +65,11 @@ extension Facts {
   /// - Complexity: O(logs + acknowledged problems)
   package var scope: Scope { Scope(self) }
 
+  /// The part of `span` for which no log was left unread; a fetched file can begin earlier.
+  package var readSpan: Interval {
+    Interval(from: [span.from, readFrom].compactMap(\.self).max(), to: span.to)
+  }
+
   package var consequenceIDs: Set<String> { nodeProblems.consequenceIDs }
 
   /// The index in `findings` of each finding that a node problem caused.

@@ -102,7 +102,11 @@ package struct Facts: Sendable {
   ///
   /// Users learn of the other clusters through `inputProblems`.
   package var clusters: [[InputText]] = []
-  /// The time range of logs skipped because they end long before the others begin.
+  /// The time from which all logs were read, if older ones were left unread for any reason.
+  ///
+  /// A task from before it may still be open, so it rules out every all-clear, but changes no exit status.
+  package var readFrom: Int64?
+  /// The time range of the local logs that were skipped for their age.
   ///
   /// Times are the logged ones read as UTC, in ms.
   package var older: Interval?
@@ -119,8 +123,6 @@ package struct Facts: Sendable {
   package var filters: [Filter] = []
   /// The time that `--since` and `--until` select.
   package var askedSpan = Interval()
-  /// The time from which the logs were read, if `--since` has left out older ones.
-  package var readFrom: Int64?
   /// That time, with the problems that reach beyond it.
   package var selectedSpan = Interval()
   /// The time given with `--until`, if the logs go on after it.

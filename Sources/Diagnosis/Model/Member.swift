@@ -43,7 +43,9 @@ extension Facts {
 
   /// The node problems that continue and are a state of the members, which no list of instances need show.
   package var memberProblems: [NodeProblem] {
-    let states: [Cluster.NodeProblem.Kind?] = [.outsideRaft, .addressChanged, .misconfigured]
+    let states: [Cluster.NodeProblem.Kind?] = [
+      .outsideRaft, .addressChanged, .misconfigured, .portClosed, .cutOff, .link,
+    ]
     return nodeProblems.filter { !$0.isOver && ($0.isFromAnswers || states.contains($0.kind)) }
   }
 

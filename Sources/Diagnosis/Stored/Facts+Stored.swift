@@ -23,6 +23,7 @@ private struct FactsDecoder {
     facts.cluster = document["cluster"].inputText
     facts.includesNodeProblems = document["disturbances"] != nil && document["open"] != nil
     facts.span = document["span"].interval
+    facts.readFrom = document["readFrom"].time
     facts.shutdown = document["shutdown"].time
     facts.nodes = document["nodes"].list.map(node)
     if let counts = document["responses"] {

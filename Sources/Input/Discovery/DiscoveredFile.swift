@@ -234,7 +234,7 @@ package struct SkippedFile: Hashable, Sendable {
     case otherEncoding(String)
     /// A note, excerpt or copy with log lines, outside the node directories.
     case besideNodes
-    /// A log that ends long before the others begin.
+    /// A file, or its first part, from before the time at which reading begins.
     case older
     /// The lines also appear elsewhere in the input.
     case repeated

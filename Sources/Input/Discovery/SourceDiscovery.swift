@@ -160,15 +160,18 @@ extension SourceDiscovery {
   /// The gap that separates unrelated periods of logs, in ms; longer than a holiday shutdown.
   private static let maxGapMs = 14 * CivilCalendar.day
 
-  /// Skips files that end long before the others begin, such as last year's logs among today's.
+  /// Finds the files that end long before the others begin, such as last year's logs among today's.
   ///
   /// This applies only if most logs continue in the latest period, so one file with a wrong date cannot trigger it.
+  /// - Returns: Those files, the nodes without them, and a local time in ms between them and the others.
   /// - Complexity: O(files); reads the end of each file that may precede a gap, or all of it if encoded
-  package mutating func skipOlderFiles() {
+  package static func longGap(in nodes: [DiscoveredNode])
+    -> (older: Set<DiscoveredFile>, kept: [DiscoveredNode], middle: Int64)?
+  {
     let files = nodes.flatMap(\.streams).filter { !$0.isClientLog && !$0.isDemultiplexed }
       .flatMap(\.files).filter { $0.firstTimestamp != nil }
       .sorted { ($0.firstTimestamp ?? 0, $0.path) > ($1.firstTimestamp ?? 0, $1.path) }
-    guard var begin = files.first?.firstTimestamp else { return }
+    guard var begin = files.first?.firstTimestamp else { return nil }
     var older: Set<DiscoveredFile> = []
     for file in files {
       guard let first = file.firstTimestamp else { continue }
@@ -180,7 +183,7 @@ extension SourceDiscovery {
         older.insert(file)
       }
     }
-    guard !older.isEmpty else { return }
+    guard !older.isEmpty else { return nil }
     var kept = nodes
     for i in kept.indices {
       for j in kept[i].streams.indices { kept[i].streams[j].files.removeAll(where: older.contains) }
@@ -189,7 +192,13 @@ extension SourceDiscovery {
     let goOn = kept.reduce(0) { $0 + $1.streams.count }
     guard 2 * goOn > nodes.reduce(0, { $0 + $1.streams.count }),
       !kept.contains(where: \.streams.isEmpty)
-    else { return }
+    else { return nil }
+    return (older, kept, begin - maxGapMs / 2)
+  }
+
+  /// Skips the files before a long gap.
+  package mutating func skipOlderFiles() {
+    guard let (older, kept, _) = Self.longGap(in: nodes) else { return }
     for node in nodes {
       for file in node.streams.flatMap(\.files) where older.contains(file) {
         skipped.append(SkippedFile(node: node.name, file: file, reason: .older))

@@ -42,6 +42,9 @@ package final class LogMirror {
   /// Whether the script has started on the current connection.
   package private(set) var hasAnswered = false
   package private(set) var isUpdating = false
+  /// Whether the first listing left older logs behind; those that age later have been copied.
+  package private(set) var lacksOlderLogs = false
+  private var hasListed = false
 
   private static let chunkBytes: Int64 = 2 << 20
   /// Ends an update although its files keep being replaced.
@@ -122,6 +125,8 @@ package final class LogMirror {
     for line in listing.split(separator: 0x0A) {
       if let file = RemoteFile(line) {
         files.append(file)
+      } else if line.elementsEqual(RemoteSource.olderLogsMark.utf8) {
+        if !hasListed { lacksOlderLogs = true }
       } else if line.firstRange(of: Array("No such file".utf8)) != nil {
         hasRaced = true
       } else {
@@ -133,6 +138,7 @@ package final class LogMirror {
     {
       throw .notListed(message)
     }
+    hasListed = true
     return owners?.claim(files, for: directory) ?? files
   }
 

@@ -6,7 +6,7 @@ import Primitives
 /// The trailer holds a random key, so no file can contain it, and a file that shrinks cannot break the framing.
 ///
 ///     KEY                       what the login printed; the number is the remote time
-///     list MINUTES              a line per file: DEVICE:INODE SIZE MTIME NAME
+///     list MINUTES              a line per file: DEVICE:INODE SIZE MTIME NAME; the first may add `olderLogsMark`
 ///     read OFFSET COUNT NAME    at most COUNT bytes
 ///
 /// Requests are pipelined. The caller moves the bytes.
@@ -43,6 +43,7 @@ final class RemoteShell {
     + #"read -r k || exit; end "$(date +%s)"; i=0; "#
     + #"while IFS=" " read $t -r c a b f; do if [ "$c" = list ]; "#
     + #"then [ -e "$p" ] && [ ! -d "$p/logs" ] && cd "$h" || enter; m=$a; list 2>&1; s=$?; "#
+    + #"[ $i = 0 ] && older; "#
     + #"[ $((i % 20)) = 0 ] && conf=$(status ./conf/cluster.conf 2>/dev/null); i=$((i + 1)); "#
     + #"echo "$conf"; else f=${f%/}; range "$a" "$b" 2>/dev/null <"$f"; s=$?; "#
     + #"[ $s = 0 ] || [ -e "$f" ] || s=\#(missingStatus); fi; end $s; done"#

@@ -86,22 +86,28 @@ package struct RemoteSource: Sendable {
       + (isPrevious ? ["--previous"] : [])
   }
 
+  /// The line by which a remote script says that it leaves older logs behind.
+  package static let olderLogsMark = "nacoscope-older-logs"
+
   /// The start of both remote scripts, which selects the logs in `$1` that were modified in the last `$2` minutes.
   ///
-  /// `enter` changes to the parent of the logs, and `logs` applies an action of `find` to each of them.
+  /// `enter` changes to the parent of the logs, and `logs` applies an action of `find` to each of them. `older` prints
+  /// `olderLogsMark` if the selection lacks a log.
   ///
   /// Tomcat writes access logs below the directory in which Nacos was started, which is often `bin`. `data` holds the stored
   /// configurations, hidden directories hold keys, and only root can read `lost+found`. Names with a newline are skipped
   /// because they could inject a `tar` option or a request.
   static let fileSelection =
-    #"p=$1; m=$2; case $p in /~/*) p=$HOME${p#/?};; esac; set -f; IFS=$(printf "\n\t"); "#
+    #"p=$1; m=$2; not=; case $p in /~/*) p=$HOME${p#/?};; esac; set -f; IFS=$(printf "\n\t"); "#
     + #"enter() { [ -d "$p/logs" ] && p=$p/logs; h=$(dirname "$p"); "#
     + #"ls -d "$p" >/dev/null && cd "$h" || exit 2; d=./$(basename "$p"); n=0; [ -d "$d" ] && n=1; }; "#
     + #"walk() { w=$1; g=$2; shift 2; "#
     + #"find -L "$w" -mindepth $n "(" -name ".*" -o -name data -o -name lost+found ")" "#
-    + #"-prune -o -type f -name "$g" -mmin "-$m" ! -name "*.hprof" ! -name "*.properties" "#
+    + #"-prune -o -type f -name "$g" $not -mmin "-$m" ! -name "*.hprof" ! -name "*.properties" "#
     + #"! -path "*[[:cntrl:]]*" "$@"; }; logs() { walk "$d" "*" "$@"; s=$?; "#
-    + #"[ "$d" = ./logs ] && [ -d bin/logs ] && walk ./bin/logs "access_log*" "$@"; return $s; }; enter; "#
+    + #"[ "$d" = ./logs ] && [ -d bin/logs ] && walk ./bin/logs "access_log*" "$@"; return $s; }; "#
+    + #"older() { (not="!"; logs -name "*.log*" -size +0 -print) 2>/dev/null | "#
+    + #"{ read -r x && echo \#(olderLogsMark); }; }; enter; "#
 
   /// A read-only shell script that archives `cluster.conf` and the logs, and needs only BusyBox.
   ///
@@ -114,7 +120,7 @@ package struct RemoteSource: Sendable {
       + #"{ read -r x <&3; kill $c; } >/dev/null 2>&1 4>&- 5>&- & w=$!; "#
       + #"{ wait $c; kill $w; wait; } 2>/dev/null; } 4>&1); s=${s:-2}; "#
     return RemoteSource.fileSelection
-      + #"export TAR_OPTIONS=--no-unquote; set -- $(logs -print); [ $# = 0 ] && exit; "#
+      + #"older >&2; export TAR_OPTIONS=--no-unquote; set -- $(logs -print); [ $# = 0 ] && exit; "#
       + (endsWithInput ? watched : tar + "; s=$?; ")
       + #"[ $s = 1 ] && tar --version 2>&1 | grep -q GNU && s=0; exit $s"#
   }

@@ -185,28 +185,13 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
 
   // MARK: older logs
 
-  /// The latest timestamp in each node's rotating logs, in local log time (ms).
-  /// - Complexity: O(rotated logs): the end of one file each
-  package var ends: [String: Int64] {
-    var ends: [String: Int64] = [:]
-    for set in sets where set.files.count > 1 {
-      guard let last = set.stream.files.last(where: { !$0.isEncoded })?.lastTimestamp() else {
-        continue
-      }
-      ends[set.node] = max(ends[set.node] ?? last, last)
-    }
-    return ends
-  }
-
-  /// Skips the rotated files of a log that end before `begin`, in local log time (ms).
+  /// Skips the records of a log before `begin`, in local log time (ms).
   ///
-  /// Call this after the first poll and before reading. The older part of the next file is skipped too, if it has
-  /// `minPrefixBytes`.
-  package mutating func skipRecords(of source: SourceID, before begin: Int64, minPrefixBytes: Int64)
-  {
+  /// Call this after the first poll and before reading.
+  package mutating func skipRecords(of source: SourceID, before begin: Int64) {
     let index = Int(source.rawValue)
     sets[index].skipFilesOlder(than: begin)
-    sets[index].skipRecords(before: begin, minBytes: minPrefixBytes)
+    sets[index].skipRecords(before: begin)
   }
 
   /// The files and file prefixes that `skipRecords` skipped and that still exist.

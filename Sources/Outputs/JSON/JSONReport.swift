@@ -92,6 +92,7 @@ extension JSONWriter {
       json.member("reason", unread.error.message)
     }
     member("older", facts.older)
+    if let time = facts.readFrom { member("readFrom", at: time) }
     if facts.isRolling { member("rolling", true) }
     if facts.input == .responses {
       object("responses", facts.responses) { json, responses in

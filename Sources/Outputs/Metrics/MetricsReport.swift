@@ -172,6 +172,10 @@ package enum MetricsReport {
       logs.compactMap { row in row.log.span.to.map { (row.labels, Double($0 / 1_000)) } },
       merge: .lowest)
     file.add(
+      "read_from_timestamp_seconds",
+      "Where reading began, since the epoch; only if older logs were left unread.",
+      facts.readFrom.map { Double($0 / 1_000) })
+    file.add(
       "newest_line_age_seconds", "Age of a node's newest line when this file was written.",
       ["node"], durations(of: facts.nodes) { $0.newest.map { now - $0 } }, merge: .highest)
     file.add(

@@ -179,7 +179,7 @@ extension Facts {
       let skipped = WordingScope.skippedErrors(count: worst.errorLines, files: worst.file)
       return (skipped.message, withErrors.count)
     }
-    guard isUnread || nodes.isEmpty else { return nil }
+    guard isUnread || nodes.isEmpty else { return olderLogsNote.map { ($0, 1) } }
     return (WordingFleet.noLogs.message, 1)
   }
 }

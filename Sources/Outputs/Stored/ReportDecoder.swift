@@ -33,6 +33,7 @@ package enum ReportDecoder {
       case .fleet:
         problems + [
           "cluster", "troubles", "unreadNodes", "sources", "shutdown", "skipped", "responses",
+          "readFrom",
         ]
       }
     }
@@ -79,7 +80,8 @@ package enum ReportDecoder {
   {
     let keys: [StaticString]
     switch key {
-    case "schema", "cluster", "shutdown": return piece.string.map { .string($0) } ?? .null
+    case "schema", "cluster", "shutdown", "readFrom":
+      return piece.string.map { .string($0) } ?? .null
     case "nodes": keys = ["id", "addresses", "zone", "logs"]
     case "disturbances" where use == .fleet:
       keys = ["id", "kind", "nodes", "interval", "over", "verdict", "title", "advice", "findings"]

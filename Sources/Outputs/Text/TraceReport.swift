@@ -45,7 +45,10 @@ package struct TraceReport {
       gaps.isEmpty ? [] : VerdictNotes(Wording(Diagnosis(facts), options)).sentences(on: gaps)
     let caveats = notes.flatMap { writer.wrapped($0) }.map { $0 + "\n" }.joined()
     if rows.isEmpty {
-      return writer.line(words(WordingNote.traceEmpty(what: what))) + "\n" + caveats
+      let empty = writer.line(words(WordingNote.traceEmpty(what: what))) + "\n" + caveats
+      // A task goes on without lines.
+      guard let answer, !answer.tasks.isEmpty else { return empty }
+      return empty + "\n" + ShortAnswerText.text(Wording(answer, options), options)
     }
     let trace = Self(facts: facts, words: words, clock: NodeTimeFormatter(facts), writer: writer)
     var timelines = timelines

@@ -60,13 +60,14 @@ extension LiveRun {
     analyzer.forgetLosses(before: schedule.finished.begin)
   }
 
-  /// Each node's local time in ms before which a restart can skip its logs, as they have left retention and lookback.
+  /// Each node's local time in ms before which a restart can skip its logs, as they have left the retention.
   ///
   /// Nil while something is open, because its cause may be in those lines.
   var retainedBegins: [String: Int64]? {
     guard !schedule.hasOpen, schedule.finished.begin > .distantPast else { return nil }
-    let from = min(schedule.finished.begin.milliseconds, schedule.reported - (plan.lookback ?? 0))
-    return (begins ?? [:]).merging(aheadByServer.mapValues { from + $0 }, uniquingKeysWith: max)
+    let leadMs = ReadingStart.minLeadMs(forFollow: plan.followsFrom != nil)
+    let from = min(schedule.finished.begin.milliseconds, schedule.reported - leadMs)
+    return begins.merging(aheadByServer.mapValues { from + $0 }, uniquingKeysWith: max)
   }
 
   /// The results that `report` lacks, as far as they are still retained.

@@ -296,28 +296,6 @@ extension LiveRun {
     return aheads
   }
 
-  /// The number of bytes to read again after a restart, which takes about a second.
-  private static let bytesAtRestart = 800e6
-
-  /// Returns each node's local time in ms from which a restart must read, given that findings up to `position` were
-  /// reported.
-  ///
-  /// The lookback is `longest` ms. It is shortened for fast-growing logs, but never below the time for which an
-  /// operation is watched.
-  package func begins(before position: Int64, atMost longest: Int64) -> [String: Int64] {
-    guard let firstAt = analyzer.firstAt, let last = analyzer.lastAt else { return [:] }
-    let aheads = aheadByServer
-    // The bytes read cover the time since this run's start position; only small logs are read in full.
-    let began = aheads.compactMap { name, ahead in begins?[name].map { $0 - ahead } }.min()
-    let span = last.milliseconds - max(firstAt.milliseconds, began ?? .min)
-    let bytes = sources.reduce(1) { $0 + $1.run.bytes }
-    let affordable = min(Double(longest), LiveRun.bytesAtRestart / Double(bytes) * Double(span))
-    let from =
-      min(position, last.milliseconds)
-      - max(Int64(affordable), OperationStore.window + ClusterState.beatMemory)
-    return aheads.mapValues { from + $0 }
-  }
-
   /// The names of the servers none of whose logs was written in the `ageMs` before `wall`, in ms on this machine's clock.
   package func servers(notWrittenFor ageMs: Int64, wall: Int64) -> [String] {
     var written: Set<NodeID> = []

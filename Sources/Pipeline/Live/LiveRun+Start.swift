@@ -2,37 +2,35 @@ import Events
 import Input
 import Primitives
 
-// Decides how much of the existing logs is read.
-extension LiveRun {
-  /// The local time in ms from which each node's logs are read, or nil to read everything.
-  static func begins(of servers: [DiscoveredNode], ends: [String: Int64], _ plan: RunOptions)
-    -> [String: Int64]?
-  {
-    if let since = plan.since { return ReadingStart(since, of: servers, plan).times }
-    guard let lookback = plan.lookback else { return plan.resumed }
-    // Applications have no saved position, because their lists are logged only when they change.
-    return ends.mapValues { $0 - lookback }.merging(plan.resumed ?? [:]) { $1 }
-  }
-}
-
+// Applies `ReadingStart` to the logs of a live run.
 extension LogFollower {
-  /// The smallest part of a file that a run skips when it resumes, in bytes; shorter ones are faster to read.
-  private static let minResumedPrefixBytes: Int64 = 4 << 20
-
-  /// Skips what is older than `begins` in the logs of the first poll.
+  /// Skips the older records in the logs of the first poll, and returns the local time from which each server is read.
   ///
-  /// Without `--since` or a saved position, only whole files are skipped.
+  /// The start is decided once, and stored in `plan`: were it to move, a restart of the analysis would lose open tasks.
+  /// A restart skips only what the run has read and no longer retains, up to the servers' times in `retained`.
   mutating func skipOlderRecords(
-    than begins: [String: Int64], of events: [FollowEvent], _ plan: RunOptions,
-    _ probe: inout LogKindProbe
-  ) {
-    let isAsked = plan.since != nil
-    let minPrefixBytes = plan.resumed != nil ? Self.minResumedPrefixBytes : isAsked ? 1 : .max
+    of events: [FollowEvent], servers: [DiscoveredNode], retained: [String: Int64],
+    _ plan: inout RunOptions, _ probe: inout LogKindProbe
+  ) -> [String: Int64] {
+    var logs: [(id: SourceID, node: String?, stream: DiscoveredStream)] = []
     for case .newStream(let id, let node, let stream) in events {
-      let isOfApplication = isAsked && probe.verdict(on: stream).kind == .client
-      guard let begin = isOfApplication ? ReadingStart(times: begins).ofApplications : begins[node]
-      else { continue }
-      skipRecords(of: id, before: begin, minPrefixBytes: minPrefixBytes)
+      let isOfServer =
+        servers.contains { $0.name == node } && probe.verdict(on: stream).kind != .client
+      logs.append((id, isOfServer || servers.isEmpty ? node : nil, stream))
     }
+    let isFirst = plan.readingStart == nil
+    if isFirst {
+      let applications = Dictionary(grouping: logs) { $0.node ?? "" }.sorted { $0.key < $1.key }
+        .map { DiscoveredNode($0.key, role: .application, streams: $0.value.map(\.stream)) }
+      plan.readingStart = ReadingStart(
+        plan, nodes: servers.isEmpty ? applications : servers,
+        others: logs.filter { $0.node == nil }.map(\.stream))
+    }
+    for (id, node, _) in logs {
+      let times = [plan.readingStart?.time(of: node), node.flatMap { retained[$0] }]
+      if let begin = times.compactMap(\.self).max() { skipRecords(of: id, before: begin) }
+    }
+    if isFirst, older.isEmpty { plan.readingStart?.cancel() }
+    return retained.merging(plan.readingStart?.times ?? [:], uniquingKeysWith: max)
   }
 }

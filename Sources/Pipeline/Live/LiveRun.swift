@@ -63,20 +63,18 @@ package struct LiveRun: ~Copyable {
   var mirrors = MirrorProgress()
   var vanished: [String: VanishedNode] = [:]
   var schedule = ForgetSchedule()
-  /// The local time in ms from which each node's logs are read, or nil to read everything.
-  package let begins: [String: Int64]?
+  /// The local time in ms from which each server's logs are read, unless that is their start.
+  let begins: [String: Int64]
   let textCache = CachingEvidenceLoader.TextCache()
 
   /// Discovers the sources; the first `poll` reads their existing content.
   ///
-  /// `begins` holds the start times of an earlier run whose findings should be reproduced; nil uses `plan.lookback`.
-  /// `nodes` are carried over when the analysis restarts.
+  /// When the analysis restarts, `nodes` are carried over, and the servers are read from the times in `retained`.
   package init(
     _ plan: RunOptions, _ patterns: ExtractionPlan, mark: Int64? = nil,
-    begins given: [String: Int64]? = nil,
-    nodes: [String] = []
+    retained: [String: Int64] = [:], nodes: [String] = []
   ) {
-    self.plan = plan
+    var plan = plan
     self.patterns = patterns.skippingDigests(where: \.isForTimelineOnly)
     lazy var classifier = StreamLineClassifier(patterns.patterns)
     plan.streams.open(plan.sources, plan.input) { classifier.log(of: $0, after: $1) }
@@ -108,9 +106,10 @@ package struct LiveRun: ~Copyable {
     }
     let confFiles = follow.confFiles
     let servers = LiveRun.servers(in: logs, named: named, confFiles: confFiles)
-    let begins = given ?? LiveRun.begins(of: servers, ends: follow.ends, plan)
+    let begins = follow.skipOlderRecords(
+      of: events, servers: servers, retained: retained, &plan, &probe)
     self.begins = begins
-    if let begins { follow.skipOlderRecords(than: begins, of: events, plan, &probe) }
+    self.plan = plan
     let setup = TimelineSetup(plan, servers, patterns.patterns, isLive: true, begins: begins)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.follow = follow
@@ -231,12 +230,9 @@ package struct LiveRun: ~Copyable {
       checkpointReport, lateness, mirrors, formerlyReached
     )
     let (schedule, retained, vanished) = (schedule, retainedBegins, vanished)
-    if let retained {
-      plan.resumed = retained
-      rememberZones()
-    }
+    if retained != nil { rememberZones() }
     self = LiveRun(
-      plan, newPatterns ?? patterns, mark: checkpoint, begins: retained ?? begins,
+      plan, newPatterns ?? patterns, mark: checkpoint, retained: retained ?? begins,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node) + vanished.keys)
     self.checkpointReport = marked
     self.lateness = lateness

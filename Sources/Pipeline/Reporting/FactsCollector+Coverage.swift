@@ -31,8 +31,8 @@ extension FactsCollector {
   func older() -> Facts.Interval? {
     let files = skipped.filter { $0.reason == .older }.map(\.file)
     guard let first = files.compactMap(\.firstTimestamp).min() else { return nil }
-    if let readFrom {
-      return Facts.Interval(from: first, to: readFrom.milliseconds + firstZoneOffsetMs)
+    if let begin = plan.readingStart?.times.values.max(), first <= begin {
+      return Facts.Interval(from: first, to: begin)
     }
     // Live reports are built every few seconds, so they read the end of the newest file only.
     let last = files.filter { !$0.isEncoded }.max {
@@ -42,10 +42,28 @@ extension FactsCollector {
     return Facts.Interval(from: first, to: ends.max() ?? first)
   }
 
-  /// The time from which all logs were read, if `--since` has left out older ones.
+  /// The time from which all logs were read, if older ones were left unread.
   var readFrom: Instant? {
-    guard skipped.contains(where: { $0.reason == .older }) else { return nil }
-    return instant(plan.since).map { $0 - ReadingStart.lookbackMs }
+    guard let first = analyzer.firstAt, let last = analyzer.lastAt else { return nil }
+    var times: [Instant] = []
+    if let begins = plan.readingStart?.times, !begins.isEmpty {
+      // A node without records has no zone.
+      let read = sources.filter { $0.run.coverage.total.records > 0 }.map(\.run.node)
+      times = [first]
+      for node in Set(read) where analyzer.clusterState.isPrimary(node) {
+        guard let begin = begins[nodeNames[node]],
+          let zone = analyzer.timeline.zones(of: node).first
+        else { continue }
+        times.append(Instant(begin - Int64(zone.minutes) * 60_000))
+      }
+    }
+    if plan.leavesOutOlder, skipped.contains(where: { $0.reason == .older }) { times.append(first) }
+    if plan.hasUnfetchedLogs, let period = plan.fetchedPeriod {
+      // Logs that were written since then cannot end earlier, unless their clock is another.
+      let lengthMs = period.upperBound - period.lowerBound
+      times.append(period.lowerBound <= last ? period.lowerBound : last - lengthMs)
+    }
+    return times.max().map { min(max($0, first), last) }
   }
 
   /// How far the timestamps of the first node, which those of the options refer to, are ahead of UTC.
@@ -53,20 +71,14 @@ extension FactsCollector {
     Int64(analyzer.timeline.zones(of: NodeID(1)).first?.minutes ?? plan.machineZone) * 60_000
   }
 
-  /// Nil if no file was left out for its age.
-  var ageLimit: FactsBuilder.AgeLimit? {
-    let older = skipped.filter { $0.reason == .older }
-    let isRemote = plan.maxFetchedAgeMs != nil
-    guard isRemote || !older.isEmpty else { return nil }
-    func mayBeOnlyOlder(_ node: InputText, _ log: LogKind) -> Bool {
-      let last = older.last {
-        InputText($0.node) == node && LogKind.of(fileName: $0.file.path.lastComponent.text) == log
-      }
-      // An access log that was written steadily and then ends may have been switched off.
-      return log == .access ? last?.file.endsQuietly == true : isRemote || last != nil
+  /// Whether a log of a node may be empty or absent only because all its lines are older than those that were read.
+  func mayBeOnlyOlder(_ node: InputText, _ log: LogKind) -> Bool {
+    let last = skipped.last {
+      $0.reason == .older && InputText($0.node) == node
+        && LogKind.of(fileName: $0.file.path.lastComponent.text) == log
     }
-    let askedMs = readFrom.map { (analyzer.lastAt ?? $0) - $0 - ReadingStart.lookbackMs }
-    return (ms: askedMs ?? plan.maxFetchedAgeMs ?? plan.lookback, appliesTo: mayBeOnlyOlder)
+    // An access log that was written steadily and then ends may have been switched off.
+    return log == .access ? last?.file.endsQuietly == true : plan.hasUnfetchedLogs || last != nil
   }
 
   private func count(_ file: SkippedFile) -> (row: Facts.SkippedInput, errors: [InputError]) {

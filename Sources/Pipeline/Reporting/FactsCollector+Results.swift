@@ -59,7 +59,7 @@ extension FactsCollector {
     let builder = FactsBuilder(cluster: analyzer.clusterState, nodeNames: nodeNames, base: base)
     builder.comparesNodes = rejected.allowsComparingNodes
     builder.search = search
-    builder.ageLimit = ageLimit
+    builder.mayBeOnlyOlder = mayBeOnlyOlder
     builder.retention = analyzer.retention
     builder.listsAllCauses = false
     builder.listsTimelyChanges = false

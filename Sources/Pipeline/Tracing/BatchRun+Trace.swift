@@ -14,9 +14,7 @@ extension BatchRun {
     let state = analyzer.clusterState
     if let node = state.servers.first(where: { nodeNames[$0] == subject?.text }) {
       let rows = searchedRows(excluding: []) { mentions(of: node, in: $0) }
-      let own =
-        analyzer.lastAt.map { end in rows.filter { plan.window.contains($0.at, end: end) } } ?? rows
-      if !own.isEmpty { return (own, []) }
+      if !rows.isEmpty { return (rows, []) }
     }
     for (traceIndex, trace) in analyzer.traces.enumerated() {
       let rows = rows(of: trace, report)
@@ -85,7 +83,11 @@ extension BatchRun {
   private func searchedRows(
     excluding listed: Set<RecordRef>, _ mentions: (FileSource) -> [TraceMentions.Mention]
   ) -> [TraceRow] {
-    var search = TraceSearch(window: plan.window, listed: listed)
+    // A series of similar lines that began earlier is shown from its first line in the period.
+    let window = analyzer.lastAt.map(\.milliseconds).map {
+      TimeWindow(since: plan.since?.settled($0), until: plan.until?.settled($0))
+    }
+    var search = TraceSearch(window: window ?? plan.window, listed: listed)
     for source in sources {
       var row = TraceRow()
       row.node = InputText(nodeNames[source.run.node])

@@ -59,7 +59,7 @@ struct AnswerHeader: SectionBuilder {
   }
 
   private var timeRange: RichText? {
-    guard let from = facts.span.from, let to = facts.span.to, clock.isKnown(from)
+    guard let from = facts.readSpan.from, let to = facts.span.to, clock.isKnown(from)
     else { return nil }
     let range = clock.appendingZone(to: clock.minutes(from, to))
     return facts.endsUndated ? range + words(WordingAnswer.laterDay) : range

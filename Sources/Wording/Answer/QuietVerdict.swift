@@ -8,7 +8,6 @@ struct QuietVerdict: SectionBuilder {
     func unknown(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .unknown, headline: says) }
     return switch wording.verdict.basis {
     case .nothingWrong: well(words(WordingNote.nothingWrong))
-    case .nothingWrongLately: well(words(WordingNote.nothingWrongLately))
     case .noTask: well(words(WordingVerdict.noTask))
     case .answersAgree(let nodes, let count) where nodes > 1:
       well(words(WordingRegistry.agree(count: count, nodes: nodes)))
@@ -24,6 +23,7 @@ struct QuietVerdict: SectionBuilder {
     case .incomplete: unknown(words(WordingVerdict.incomplete))
     case .notUnderstood(let records, let missed):
       unknown(words(WordingScope.notUnderstood(records: records, unknown: missed)))
+    case .olderLogsUnread: unknown(words(WordingVerdict.noTaskInPeriod))
     case .searchResults: unknown(words(WordingVerdict.searchResults))
     case .nothingInRest, .gaps: unknown(words(WordingScope.nothingInRest))
     case .missingAnswers: unknown(wording.localized(facts.missingAnswers ?? Message()))

@@ -66,6 +66,7 @@ extension ShortAnswerBuilder {
     guard unseen.isEmpty else {
       return verdict(.unknown, WordingVerdict.notShown(nodes: wording.enumeration(unseen)))
     }
+    if wording.verdict.lacksOlderLogs { return verdict(.unknown, WordingVerdict.noTaskInPeriod) }
     return hasNoFault ? quiet : verdict(.over, WordingVerdict.noTask)
   }
 

@@ -52,6 +52,7 @@ struct FollowMessageText: WordingClient {
   func limits(of claim: Diagnosis.Verdict.Claim) -> [RichText] {
     let verdict = message.source.diagnosis.verdict(on: claim)
     return VerdictNotes(wording).sentences(on: verdict.gaps, unprovedEnds: verdict.unprovedEnds)
+      + (verdict.lacksOlderLogs ? ScopeNotes(wording).olderLogs() : [])
   }
 
   private func say(_ message: WordingFollow) -> RichText { words(message) }

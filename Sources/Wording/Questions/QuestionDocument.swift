@@ -72,7 +72,8 @@ extension Wording {
       let nodes = words(WordingAnswer.nodes(count: facts.nodes.count))
       parts.append([nodes, list(versions)].joined(separator: " "))
     }
-    let from = [facts.span.from, facts.askedSpan.from].compactMap(\.self).max()
+    let asked = facts.readFrom == nil ? facts.askedSpan.from : nil
+    let from = [facts.readSpan.from, asked].compactMap(\.self).max()
     let to = [facts.span.to, facts.askedSpan.to].compactMap(\.self).min()
     if let from, let to, clock.isKnown(from) {
       parts.append([clock.minutes(from, to), clock.zone ?? ""].joined(separator: " "))

@@ -32,16 +32,12 @@ package struct ScopeNotes: SectionBuilder {
     }
     if facts.isRolling, let from = facts.span.from {
       sentences.append(words(WordingScope.rolling(time: clock.second(from))))
-    } else if let from = facts.readFrom {
-      sentences.append(words(WordingScope.readFrom(time: clock.second(from))))
-    } else if let from = facts.older?.from, let to = facts.older?.to {
-      // The end must be after the last record, even if there is only one.
-      let until = TimeFormatter.dateAndTime(to + CivilCalendar.second)
-      let typed = RichText.code("--since '\(TimeFormatter.dateAndTime(from))' --until '\(until)'")
-      sentences.append(words(WordingScope.older(options: typed)))
     }
-    return sentences
+    return sentences + olderLogs()
   }
+
+  /// The note on older logs that were left unread; empty if there are none.
+  func olderLogs() -> [RichText] { facts.olderLogs.map { [words($0)] } ?? [] }
 
   /// Sentences about the first few incompletely read inputs, other than whole nodes; empty if no log was read.
   private func unread() -> [RichText] {
@@ -99,5 +95,18 @@ package struct ScopeNotes: SectionBuilder {
       notes.append(.troublesNote(count: facts.inputProblems.count, section: section))
     }
     return notes.map { words($0) }
+  }
+}
+
+extension Facts {
+  /// Says where reading began and how to read more; nil unless older logs were left unread.
+  package var olderLogsNote: Message? { olderLogs?.message }
+
+  fileprivate var olderLogs: WordingScope? {
+    guard let readFrom else { return nil }
+    let time = NodeTimeFormatter(self).second(readFrom)
+    guard let from = older?.from else { return .olderUnfetched(time: time) }
+    return .olderUnread(
+      option: RichText.code("--since '\(TimeFormatter.dateAndTime(from).dropLast(4))'"), time: time)
   }
 }

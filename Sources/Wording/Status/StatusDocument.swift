@@ -57,6 +57,7 @@ package struct StatusDocument: WordingClient {
     else { return false }
     if isDeployCheck { return true }
     return facts.areMembersWell && facts.malfunctions.isEmpty && !present.hasTrouble
+      && !present.lacksOlderLogs
   }
 
   private var headline: RichText { .strong(wording.localized(verdict.headline)) }
@@ -73,7 +74,15 @@ package struct StatusDocument: WordingClient {
   }
 
   private var header: RichText {
-    [words(WordingStatusTable.title), cluster, asOf].joined(separator: " · ")
+    [words(WordingStatusTable.title), cluster, readPeriod ?? asOf].joined(separator: " · ")
+  }
+
+  /// Nil unless older logs were left unread.
+  private var readPeriod: RichText? {
+    guard present.lacksOlderLogs, let from = facts.readSpan.from, let at = status.at else {
+      return nil
+    }
+    return clock.appendingZone(to: clock.minutes(from, at))
   }
 
   /// The name, size and version of the cluster, as far as they are known.
@@ -100,6 +109,9 @@ package struct StatusDocument: WordingClient {
     var caveats = verdict.doubts.map(wording.localized)
     caveats += facts.inputProblems.prefix(Self.maxNotes).map {
       wording.asSentence(words.code($0.source) + words.colon + wording.localized($0.message))
+    }
+    if present.lacksOlderLogs, !isDeployCheck || verdict.outcome != .yes {
+      caveats += ScopeNotes(wording).olderLogs()
     }
     if let until = verdict.callsUntil, clock.isKnown(until) {
       caveats.append(words(noteOnCalls(until: until)))

@@ -80,6 +80,14 @@ enum AnalyzeCommand {
     if options.verbosity == .verbose { printLogDetails(report, processEnvironment) }
   }
 
+  /// Says on stderr that older logs were left unread, for the commands whose output has no place for it.
+  static func printOlderLogsNote(
+    _ report: Facts, _ options: Options, _ processEnvironment: ProcessEnvironment
+  ) {
+    guard options.verbosity != .quiet, let note = report.olderLogsNote else { return }
+    processEnvironment.printMessage(note)
+  }
+
   private static func printLogDetails(_ report: Facts, _ processEnvironment: ProcessEnvironment) {
     let redactor = processEnvironment.redactor
     for node in report.nodes {

@@ -33,6 +33,7 @@ enum EventsCommand {
       return .incomplete
     }
     let isWritten = writing.finish(outcome)
+    AnalyzeCommand.printOlderLogsNote(outcome.report, options, processEnvironment)
     AnalyzeCommand.printInputProblems(outcome.report, options, processEnvironment)
     if options.verbosity != .quiet {
       if isWritten, let file = events.file {

@@ -31,6 +31,7 @@ enum TraceCommand {
     let trace = try engine.trace(options, processEnvironment)
     try UsageError.check(trace.report, options)
     AnalyzeCommand.printInputProblems(trace.report, options, processEnvironment)
+    AnalyzeCommand.printOlderLogsNote(trace.report, options, processEnvironment)
     var writing = ReportWriter(options, processEnvironment)
     writing.hasReadNothing = trace.report.hasReadNothing
     // Name the filters in the title, since the table omits the rows that they exclude.

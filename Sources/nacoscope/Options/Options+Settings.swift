@@ -32,7 +32,7 @@ extension Options {
     return settings
   }
 
-  /// The maximum age of files to fetch, in minutes: enough for all that `--since` reads, or six hours by default.
+  /// The maximum age of files to fetch, in minutes: the shortest lead before `--since`, or six hours by default.
   private func remoteMinutes(now: Int64) -> Int64 {
     // The logs may be written in any zone, unless one is given for all.
     let isGiven = zones.contains { $0.node == nil }
@@ -45,6 +45,7 @@ extension Options {
       case .timeOfDay: 86_400_000
       case nil: 0
       }
-    return max(0, back) / 60_000 + (since == nil ? 360 : ReadingStart.lookbackMs / 60_000 + 1)
+    let leadMs = ReadingStart.minLeadMs(forFollow: follows && status == nil)
+    return max(0, back) / 60_000 + (since == nil ? 360 : leadMs / 60_000 + 1)
   }
 }

@@ -114,7 +114,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("startup reads the last hours, and older rotated files only with --since", .fullRunOnly)
+  @Test("startup reads the files before a long gap only with --since", .fullRunOnly)
   func lastHours() throws {
     try ScratchDirectory.with { folder in
       let logs = folder.appendingPathComponent("logs")
@@ -124,7 +124,7 @@ struct FollowStateTests {
         for name in try FileManager.default.contentsOfDirectory(atPath: place.path)
         where name.hasSuffix(".log") {
           let text = try String(contentsOf: place.appendingPathComponent(name), encoding: .utf8)
-          try Data(text.replacing("2026-11-23", with: "2026-11-20").utf8)
+          try Data(text.replacing("2026-11-23", with: "2026-10-20").utf8)
             .write(to: place.appendingPathComponent(name + ".1"))
         }
       }
@@ -132,13 +132,14 @@ struct FollowStateTests {
       func report(_ words: [String]) throws -> String {
         let answer = try ToolRunner.run(
           ["follow", "--until-idle", "0", "--fail-on", "never", logs.path, "-o", file] + words)
-        #expect(answer.status == 0 && answer.err.isEmpty, "\(answer.err)")
+        #expect(answer.status == 0, "\(answer.err)")
+        #expect(answer.err.contains("Older logs were not read") == words.isEmpty, "\(answer.err)")
         return try String(contentsOfFile: file, encoding: .utf8)
       }
       let last = try report([])
-      #expect(last.contains("· 2026-11-23") && !last.contains("· 2026-11-20"))
-      #expect(last.contains("Older logs were skipped") && last.contains("--since '2026-11-20"))
-      #expect(try report(["--since", "2026-11-20"]).contains("· 2026-11-20"))
+      #expect(last.contains("· 2026-11-23") && !last.contains("· 2026-10-20"))
+      #expect(last.contains("Older logs were not read") && last.contains("--since '2026-10-20"))
+      #expect(try report(["--since", "2026-10-20"]).contains("· 2026-10-20"))
     }
   }
 

@@ -2,8 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite("--since reads from an hour before its period")
+@Suite("Beyond the size limit, --since reads from an hour before its period")
 struct ReadingStartTests {
+  private func run(_ words: [String], leadBytes: Int = 0) throws -> ToolRunner.ProcessResult {
+    try ToolRunner.run(words, adding: ["NACOSCOPE_TEST_LEAD_BYTES": "\(leadBytes)"])
+  }
+
   /// A record in each log every minute, from midnight until `hours` later by the node's clock, in the zone `+0800`.
   private func write(node: Int, hours: Int = 12, west: Int = 0, to folder: URL) throws {
     var (naming, access) = ("", "")
@@ -39,7 +43,7 @@ struct ReadingStartTests {
     try ScratchDirectory.with { folder in
       try write(node: 1, to: folder)
       try write(node: 2, west: 8, to: folder)
-      let answer = try ToolRunner.run([folder.path, "--since", since, "--format", "json"])
+      let answer = try run([folder.path, "--since", since, "--format", "json"])
       #expect(try begins(in: answer.out) == ["02:00", "02:00"])
       #expect(answer.status == 0, "\(answer.err)")
     }
@@ -49,26 +53,44 @@ struct ReadingStartTests {
   func answer() throws {
     try ScratchDirectory.with { folder in
       try write(node: 1, to: folder)
-      let text = try ToolRunner.run([folder.path, "--since", "11:00", "--format", "md"]).out
+      let text = try run([folder.path, "--since", "11:00", "--format", "md"]).out
       #expect(
-        text.contains(/Reading began at [-0-9 ]*10:00:00\. Older tasks are unknown/), "\(text)")
-      let trace = try ToolRunner.run(["trace", "10.1.11.30:8080", folder.path, "--since", "11:00"])
+        text.contains(/tasks from before [-0-9 ]*10:00:00 are unknown/), "\(text)")
+      let trace = try run(["trace", "10.1.11.30:8080", folder.path, "--since", "11:00"])
       #expect(trace.out.contains("naming-server.log:691"), "\(trace.out)")
-      let whole = try ToolRunner.run([folder.path, "--since", "00:30"]).out
-      #expect(!whole.contains("Reading began"))
+      let whole = try run([folder.path, "--since", "00:30"]).out
+      #expect(!whole.contains("Older logs"))
     }
   }
 
-  @Test("a node whose logs end before that keeps their last hour, and prevents the all-clear")
+  @Test("a node whose logs end before that is cut at the same time, and is named")
   func endedNode() throws {
     try ScratchDirectory.with { folder in
       try write(node: 1, to: folder)
       try write(node: 2, hours: 4, to: folder)
       let words = [folder.path, "--since", "2026-11-23T03:00:00Z"]
       #expect(
-        try begins(in: ToolRunner.run(words + ["--format", "json"]).out) == ["02:00", "18:59"])
-      let answer = try ToolRunner.run(words + ["--brief"]).out
+        try begins(in: run(words + ["--format", "json"]).out) == ["02:00", ""])
+      let answer = try run(words + ["--brief"]).out
       #expect(!answer.contains("✓") && answer.contains("node2"), "\(answer)")
+    }
+  }
+
+  @Test("the limit counts the uncompressed bytes of all nodes")
+  func compressed() throws {
+    try ScratchDirectory.with { folder in
+      var size = 0
+      for node in 1...2 {
+        try write(node: node, to: folder)
+        for name in ["naming-server.log", "access_log.2026-11-23.log"] {
+          let file = folder.appendingPathComponent("node\(node)/\(name)")
+          size += try Data(contentsOf: file).count
+          _ = try ToolRunner.run("/usr/bin/env", ["gzip", file.path])
+        }
+      }
+      let words = [folder.path, "--since", "11:00", "--format", "json"]
+      #expect(try begins(in: run(words, leadBytes: size).out) == ["16:00", "16:00"])
+      #expect(try begins(in: run(words, leadBytes: size / 2).out) == ["21:01", "21:01"])
     }
   }
 
@@ -76,21 +98,21 @@ struct ReadingStartTests {
   func afterTheLogs() throws {
     try ScratchDirectory.with { folder in
       try write(node: 1, to: folder)
-      let answer = try ToolRunner.run([folder.path, "--since", "2030-01-01"])
+      let answer = try run([folder.path, "--since", "2030-01-01"])
       #expect(answer.status == 64 && answer.err.contains("2026-11-23 00:00:00"), "\(answer.err)")
     }
   }
 
-  @Test("follow begins at the same time")
+  @Test("follow reads six hours before the period")
   func follow() throws {
     try ScratchDirectory.with { folder in
       let logs = folder.appendingPathComponent("logs")
       try write(node: 1, to: logs)
       let file = folder.appendingPathComponent("report.json").path
-      _ = try ToolRunner.run([
+      _ = try run([
         "follow", logs.path, "--since", "59m", "--until-idle", "0", "-o", file,
       ])
-      #expect(try begins(in: String(contentsOfFile: file, encoding: .utf8)) == ["02:00"])
+      #expect(try begins(in: String(contentsOfFile: file, encoding: .utf8)) == ["21:00"])
     }
   }
 }

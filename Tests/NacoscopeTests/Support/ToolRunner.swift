@@ -27,12 +27,12 @@ enum ToolRunner {
   /// Runs nacoscope with these arguments and English output.
   ///
   /// The command has no standard input, and the output of the programs that it starts is not captured.
-  static func run(_ words: [String]) throws -> ProcessResult {
-    if let tool = Sweep.tool { return try run(tool, words) }
+  static func run(_ words: [String], adding added: [String: String] = [:]) throws -> ProcessResult {
+    if let tool = Sweep.tool { return try run(tool, words, adding: added) }
     let out = Mutex<[UInt8]>([])
     let err = Mutex<[UInt8]>([])
     var environment = ProcessEnvironment(
-      words: words, environment: { variables[$0] },
+      words: words, environment: { added[$0] ?? variables[$0] },
       out: { bytes in
         out.withLock { $0 += bytes }
         return true
@@ -47,11 +47,13 @@ enum ToolRunner {
   }
 
   /// Runs a program to its end; stdin is empty.
-  static func run(_ program: String, _ words: [String]) throws -> ProcessResult {
+  static func run(_ program: String, _ words: [String], adding added: [String: String] = [:]) throws
+    -> ProcessResult
+  {
     let process = Process()
     process.executableURL = URL(fileURLWithPath: program)
     process.arguments = words
-    process.environment = variables
+    process.environment = variables.merging(added) { $1 }
     process.standardInput = FileHandle.nullDevice
     return try ScratchDirectory.with { folder in
       // Use files, since the process would block on a full pipe.

@@ -1,4 +1,4 @@
-"""`--since` reads only an hour more than its period, and must find in that period what reading everything finds."""
+"""`--since` must find in its period what the whole report has, and hide no task."""
 
 import json
 import subprocess
@@ -23,7 +23,7 @@ Item = tuple[str, float]
 def score(context: Context, options: Options) -> Result:
     """Options: `captures`, each of which is repeated for `hours`."""
     total = over_captures(context, options, _score_capture)
-    result = total.result(percentages=("incidents", "listings"), counts=("read-all", "status", "unnumbered"))
+    result = total.result(percentages=("incidents", "listings"), counts=("hidden-tasks", "status", "unnumbered"))
     result.figures |= {f"{name}-checked": total.checked[name] for name in ("incidents", "listings")}
     return result
 
@@ -37,7 +37,8 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
         part = _analyze(context, logs, "--since", f"{PERIOD_S}s")
         whole = _analyze(context, logs)
     begin = _seconds(whole["span"]["to"]) - PERIOD_S
-    tally.check("read-all", part["older"] is not None, "no log was skipped")
+    hidden = len(whole["tasks"]) - len(part["tasks"])
+    tally.check("hidden-tasks", hidden == 0, f"{hidden} of {len(whole['tasks'])}")
     tally.check("status", len(part["troubles"]) <= len(whole["troubles"]), f"{part['troubles']}")
     unnumbered = [one["interval"] for one in part["incidents"] if one["number"] is None and not one["findings"]]
     tally.check("unnumbered", not unnumbered, f"incidents of nothing but wrong listings: {unnumbered[:3]}")

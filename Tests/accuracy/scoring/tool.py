@@ -21,9 +21,10 @@ class ToolError(Exception):
 
 
 def run(
-    context: Context, *arguments: str | Path, statuses: tuple[int, ...], stdin: bytes | None = None
+    context: Context, *arguments: str | Path, statuses: tuple[int, ...], stdin: bytes | None = None,
+    variables: dict[str, str] | None = None,
 ) -> subprocess.CompletedProcess[bytes]:
-    """Runs the program, which must exit with one of `statuses`."""
+    """Runs the program, which must exit with one of `statuses`. `variables` are added to its environment."""
     command = [str(word) for word in (context.tool, *arguments)]
     try:
         done = subprocess.run(
@@ -32,6 +33,7 @@ def run(
             input=stdin,
             stdin=subprocess.DEVNULL if stdin is None else None,
             timeout=TIMEOUT_SECONDS,
+            env=os.environ | variables if variables else None,
         )
     except subprocess.TimeoutExpired:
         raise ToolError(f"{shlex.join(command)}: no answer in {TIMEOUT_SECONDS} s") from None
