@@ -167,7 +167,8 @@ package final class FactsBuilder {
       let result = results[place]
       let isOpen = unresolved.contains(result.operation.id)
       let own = assessment.requests.findings(of: result).filter {
-        isOpen ? selection.includes($0, lastingUntil: .distantFuture) : selection.includes($0)
+        selection.includes($0)
+          || isOpen && $0.healed != true && selection.includes($0, lastingUntil: .distantFuture)
       }
       if result.fate.lostStateAt != nil { lostOfflineStates.insert(result.operation.id) }
       if let opener = own.first?.opener { requestKinds[opener.ref] = result.operation.kind }

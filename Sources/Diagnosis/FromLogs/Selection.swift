@@ -107,6 +107,7 @@ extension FactsBuilder {
       else { return false }
       return span.to >= since || wrong.contains(result.operation.id)
         || result.deliveries.contains { span.to + $0.lackedMs >= since }
+        || assessment.requests.findings(of: result).contains(where: selection.includes)
         || clientRuns(after: result, at: since)
     }
   }
