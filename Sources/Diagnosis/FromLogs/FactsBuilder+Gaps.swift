@@ -11,7 +11,7 @@ extension FactsBuilder {
     if let search { facts.gaps = [Facts.Gap(kind: .search(term: search.term))] }
     // A search explains every line, log and member that it lacks.
     guard search?.hasRoutineLines != false else { return }
-    facts.gaps += unreadMembers
+    facts.gaps += unreadMembers + nodesWithOnlyOlderLines
 
     let periods = cluster.servers.flatMap { gaps(on: $0, besides: problems) }
     for index in facts.nodes.indices {
@@ -61,6 +61,13 @@ extension FactsBuilder {
       let period = Facts.Interval(to: until == .distantFuture ? nil : until.milliseconds)
       return Facts.Gap(kind: .members(count: count), nodes: names, period: period)
     }.prefix(1).map(\.self)
+  }
+
+  /// The nodes whose logs end before reading began.
+  private var nodesWithOnlyOlderLines: [Facts.Gap] {
+    let cut = Set(facts.skipped.filter { $0.reason == .older }.compactMap(\.node))
+    return facts.nodes.filter { cut.contains($0.id) && $0.logs.allSatisfy { $0.records == 0 } }
+      .map { Facts.Gap(kind: .lines(.absent), nodes: [$0.id], period: facts.span) }
   }
 
   // MARK: logs

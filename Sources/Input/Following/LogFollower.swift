@@ -187,11 +187,13 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
 
   /// Skips the records of a log before `begin`, in local log time (ms).
   ///
-  /// Call this after the first poll and before reading.
-  package mutating func skipRecords(of source: SourceID, before begin: Int64) {
+  /// Call this after the first poll and before reading. A part of a file is skipped only if it has `minPrefixBytes`.
+  package mutating func skipRecords(
+    of source: SourceID, before begin: Int64, minPrefixBytes: Int64 = 1
+  ) {
     let index = Int(source.rawValue)
     sets[index].skipFilesOlder(than: begin)
-    sets[index].skipRecords(before: begin)
+    sets[index].skipRecords(before: begin, minBytes: minPrefixBytes)
   }
 
   /// The files and file prefixes that `skipRecords` skipped and that still exist.

@@ -68,14 +68,14 @@ struct TailedFile {
     move(to: carrier.size, in: descriptor)
   }
 
-  /// Skips the leading records of a plain file that are older than `begin`, in local log time (ms).
+  /// Skips the leading records of a plain file that are older than `begin`, in local log time (ms), if they have `minBytes`.
   /// - Complexity: O(bytes skipped)
-  mutating func skipRecords(before begin: Int64) {
-    guard offset == 0, let carrier = longest,
+  mutating func skipRecords(before begin: Int64, minBytes: Int64) {
+    guard offset == 0, let carrier = longest, carrier.size >= minBytes,
       let descriptor = try? OpenFile(carrier.path)
     else { return }
     let prefix = SkippedPrefix(of: carrier.file, before: begin)
-    guard prefix.bytes > 0 else { return }
+    guard prefix.bytes >= minBytes else { return }
     skippedPrefix = prefix
     reader = nil
     move(to: prefix.bytes, in: descriptor)

@@ -82,10 +82,10 @@ struct TailedLog {
     }
   }
 
-  /// Skips the records older than `begin` in the first unfinished file.
-  mutating func skipRecords(before begin: Int64) {
+  /// Skips the records older than `begin` in the first unfinished file, if they have `minBytes`.
+  mutating func skipRecords(before begin: Int64, minBytes: Int64) {
     guard key.label.isEmpty, let first = files.firstIndex(where: { !$0.isFinished }) else { return }
-    files[first].skipRecords(before: begin)
+    files[first].skipRecords(before: begin, minBytes: minBytes)
   }
 
   /// Updates the size of a modified file without checking the other files.

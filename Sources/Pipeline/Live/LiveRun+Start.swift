@@ -4,6 +4,9 @@ import Primitives
 
 // Applies `ReadingStart` to the logs of a live run.
 extension LogFollower {
+  /// A restart reads shorter parts of a file again, so that findings about all of the logs keep their start and id.
+  private static let minRereadBytes: Int64 = 4 << 20
+
   /// Skips the older records in the logs of the first poll, and returns the local time from which each server is read.
   ///
   /// The start is decided once, and stored in `plan`: were it to move, a restart of the analysis would lose open tasks.
@@ -27,8 +30,10 @@ extension LogFollower {
         others: logs.filter { $0.node == nil }.map(\.stream))
     }
     for (id, node, _) in logs {
-      let times = [plan.readingStart?.time(of: node), node.flatMap { retained[$0] }]
-      if let begin = times.compactMap(\.self).max() { skipRecords(of: id, before: begin) }
+      if let begin = node.flatMap({ retained[$0] }) {
+        skipRecords(of: id, before: begin, minPrefixBytes: Self.minRereadBytes)
+      }
+      if let begin = plan.readingStart?.time(of: node) { skipRecords(of: id, before: begin) }
     }
     if isFirst, older.isEmpty { plan.readingStart?.cancel() }
     return retained.merging(plan.readingStart?.times ?? [:], uniquingKeysWith: max)
