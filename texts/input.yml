@@ -96,6 +96,9 @@ InputErrorWords:
   searchFailed:
     en: 'its search timed out or failed on some shards, so hits are missing; export it again'
     zh: '该搜索已超时或在部分分片上失败，因此缺少部分结果；请重新导出'
+  refusedPage:
+    en: 'has an error instead of records in line {line}, so a part of the period is missing; export it again'
+    zh: '第 {line} 行是错误信息而非日志记录，因此缺少部分时段；请重新导出'
   tooManyLogs:
     en: 'has records of more than {most} logs; the last ones are skipped: export only those of Nacos'
     zh: '其中有超过 {most} 个日志的记录；最后出现的日志未读取：请只导出 Nacos 的日志'

@@ -43,6 +43,7 @@ enum InputErrorWords {
   static func `someHits`(count: some CustomStringConvertible, total: some CustomStringConvertible) -> Bilingual { Bilingual("has only \(count) of the \(total) hits of its search; export all pages, or a shorter period", "只包含 \(total) 条搜索结果中的 \(count) 条；请导出所有分页，或缩短时间范围") }
   static func `firstHits`(count: some CustomStringConvertible) -> Bilingual { Bilingual("has only the first \(count) hits of its search; export all pages, or a shorter period", "只包含前 \(count) 条搜索结果；请导出所有分页，或缩短时间范围") }
   static var `searchFailed`: Bilingual { Bilingual("its search timed out or failed on some shards, so hits are missing; export it again", "该搜索已超时或在部分分片上失败，因此缺少部分结果；请重新导出") }
+  static func `refusedPage`(line: some CustomStringConvertible) -> Bilingual { Bilingual("has an error instead of records in line \(line), so a part of the period is missing; export it again", "第 \(line) 行是错误信息而非日志记录，因此缺少部分时段；请重新导出") }
   static func `tooManyLogs`(most: some CustomStringConvertible) -> Bilingual { Bilingual("has records of more than \(most) logs; the last ones are skipped: export only those of Nacos", "其中有超过 \(most) 个日志的记录；最后出现的日志未读取：请只导出 Nacos 的日志") }
   static var `ambiguousDate`: Bilingual { Bilingual("not read, because nothing shows whether the day or the month comes first in its dates; describe them with --layout", "无法判断其日期中日和月哪个在前，因此未读取；请用 --layout 说明日期格式") }
   static func `notFetched`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("fetching failed: \(reason)", "获取失败：\(reason)") }

@@ -143,6 +143,20 @@ package struct DiscoveredStream: Sendable {
     return (String(decoding: rest, as: UTF8.self), number)
   }
 
+  /// The name of the user's export, if `name` is that of a log that was restored from it under another.
+  package static func exportName(in name: String) -> String? {
+    name.hasPrefix(ExportPart.namePrefix) ? String(name.trimmingPrefix(ExportPart.namePrefix)) : nil
+  }
+
+  /// Whether the name shows that the stream has only one log.
+  ///
+  /// A collector's file is called `nacos` after the program, whichever of its logs are in it.
+  package var isNamedAfterOneLog: Bool {
+    let kind = LogKind.of(fileName: name + ".log")
+    let isFromCollector = files.contains { $0.probe.isWrapped && $0.probe.rewritten == 0 }
+    return kind != .unknown && !(kind == .nacos && isFromCollector)
+  }
+
   /// Whether the stream reads only the lines of one pod, host or log from shared files.
   package var isDemultiplexed: Bool {
     files.contains { $0.readOptions.isDemultiplexed || $0.export?.isSplit == true }

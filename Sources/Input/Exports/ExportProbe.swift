@@ -18,6 +18,16 @@ enum ExportProbe: Equatable {
     return PastedJSONBuffer.begins(Array(first.trimmingPrefix("data: ".utf8)))
   }
 
+  /// The line of the error in a file that was to be a page of an export; nil if it has none.
+  static func lineOfRefusal(in head: [UInt8]) -> Int? {
+    guard isCandidate(head) else { return nil }
+    var first: Int?
+    let scanner = ExportScanner(head)
+    scanner.onRefusal = { first = first ?? $0 }
+    scanner.scan()
+    return first
+  }
+
   /// Examines `head`; `isNamedLog` says that the file has the name of a log.
   init(_ head: [UInt8], isNamedLog: Bool, layout: LineFormat?) {
     guard Self.isCandidate(head) else {

@@ -52,6 +52,8 @@ package struct InputError: Error, Hashable, Sendable {
     case someHits(Int, of: Int?)
     /// A search timed out, or failed on some shards.
     case searchFailed
+    /// An export has an error in place of a response, first in this line.
+    case refusedPage(line: Int)
     case tooManyLogs(most: Int)
     /// Nothing shows whether the day or the month comes first in a log's dates.
     case ambiguousDate
@@ -170,6 +172,7 @@ package struct InputError: Error, Hashable, Sendable {
     case .someHits(let count, let total?): InputErrorWords.someHits(count: count, total: total)
     case .someHits(let count, nil): InputErrorWords.firstHits(count: count)
     case .searchFailed: InputErrorWords.searchFailed
+    case .refusedPage(let line): InputErrorWords.refusedPage(line: line)
     case .tooManyLogs(let most): InputErrorWords.tooManyLogs(most: most)
     case .ambiguousDate: InputErrorWords.ambiguousDate
     case .listTooLarge(let most): InputErrorWords.listTooLarge(megabytes: most >> 20)

@@ -133,6 +133,7 @@ struct ClassifiedNode {
 
   private static func label(of log: ClassifiedLog, named name: String) -> String {
     let known = LogKind.of(fileName: name + ".log")
+    let name = DiscoveredStream.exportName(in: name) ?? name
     // These log kinds cover many files with different names.
     if [.config, .sideModules, .startOut].contains(known) || name == "stdin" { return "" }
     let marks: Set<Character> = ["-", "_", ".", " "]

@@ -18,8 +18,7 @@ struct MixedLogSplitter: ~Copyable {
   /// - Complexity: O(1) for a stream of one log, else O(bytes)
   mutating func parts(of stream: DiscoveredStream, _ kind: LogKind) -> [ClassifiedLog] {
     let whole = [ClassifiedLog(stream: stream, kind: kind)]
-    guard LogKind.of(fileName: stream.name + ".log") == .unknown,
-      !stream.files.contains(where: \.isStandardInput)
+    guard !stream.isNamedAfterOneLog, !stream.files.contains(where: \.isStandardInput)
     else { return whole }
     let hasBoth = stream.isUserExcerpt && hasBothSides(stream)
     guard hasBoth || kind.isServerLog && isMixed(stream, kind) else { return whole }

@@ -133,6 +133,8 @@ extension IncidentSummaryBuilder {
     let text: WordingSummary =
       switch history?.periods.first(where: { $0.from == end })?.state {
       case .gone where operation.isOffline: .listedUntilGone(end: until)
+      // Without the node's own lines, the instance may also have been removed.
+      case _ where late.contains(where: { $0.state == .notEvaluable }): .listedUntil(end: until)
       case _ where late.haveArrived && !late.contains { $0.mechanism == .oldConnection }:
         .caughtUp(end: until, nodes: NameList(late.map(\.node)))
       default: .listedUntil(end: until)

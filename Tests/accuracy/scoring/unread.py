@@ -197,6 +197,15 @@ def tables_point_to_the_answer(context: Context, directory: Path) -> Iterator[st
         yield from _judge(answer, ANY_STATUS, says=[r"\banalyze\b"])
 
 
+def layout_not_declared(context: Context, directory: Path) -> Iterator[str]:
+    """Lines with a known message are not read without their times."""
+    _copy(_fixture(context, "clicked-node-behind") + sorted((context.root / "fixtures/clicked-node-behind").glob("app-*")), directory)
+    for file in [*directory.glob("node*/naming-*.log"), *directory.glob("node*/protocol-*.log")]:
+        columns = r"main|\3.\2.\1 \4.\5|\6 |c.a.n.Naming|"
+        file.write_text(re.sub(r"(?m)^(\d{4})-(\d\d)-(\d\d) (\S+),(\d{3}) (\w+) ", columns, file.read_text()))
+    yield from _judge(ask(context, "analyze", directory), (2,), says=["--layout"], never=["caught up"])
+
+
 CASES: list[cases.Check] = [
     member_not_read,
     node_logs_end_early,
@@ -209,6 +218,7 @@ CASES: list[cases.Check] = [
     three_logs_show_no_end,
     harming_incident_leads,
     tables_point_to_the_answer,
+    layout_not_declared,
 ]
 
 

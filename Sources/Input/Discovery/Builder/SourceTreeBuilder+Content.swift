@@ -139,11 +139,27 @@ extension SourceTreeBuilder {
     result.captionedNode = repair.node
     result.isFromGrep = repair.isFromGrep
     if repair.isUndated {
+      guard result.probe.isUndated || !hasUnreadTimes(file) else { return file }
       result.probe.content = .server
       (result.probe.isUndated, result.readOptions.isUndated) = (true, true)
     }
     return result
   }
+
+  /// Whether a server's log has times in an unknown layout, which a repair would drop as if they were a prefix.
+  ///
+  /// Such lines can still be explained, but must not be compared with those of other logs.
+  private func hasUnreadTimes(_ file: DiscoveredFile) -> Bool {
+    let kind = LogKind.of(fileName: file.path.text)
+    return kind.isServerLog && kind != .startOut && !(isAlone && file.isUserExcerpt)
+      && Self.timeBesideLevel.match(file.probe.head[...]) != nil
+  }
+
+  /// Matches a line that has a time of day or since the epoch, and a level, among its first columns.
+  private static let timeBesideLevel = LineExpression(
+    known:
+      #"(?s:.*?\n)??(?=[^\n]{0,120}?(?:\d\d:\d\d:\d\d|\b1\d{9}))[^\n]{0,160}?\b(?:INFO|WARN|ERROR)\b"#
+  )
 
   mutating func reversed(_ file: DiscoveredFile) -> DiscoveredFile {
     guard file.probe.order == .newestFirst,

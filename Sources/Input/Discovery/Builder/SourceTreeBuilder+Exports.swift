@@ -30,6 +30,12 @@ extension SourceTreeBuilder {
       var identities: Set<FileIdentity> = []
       let exports = draft.files.filter { $0.isExport && identities.insert($0.identity).inserted }
       guard !exports.isEmpty else { continue }
+      for file in draft.files where !file.isExport && file.probe.content == .text {
+        guard let head = try? TextFileReader.bytes(of: file.path, FileProbe.byteCount),
+          let line = ExportProbe.lineOfRefusal(in: head)
+        else { continue }
+        tree.errors.append(InputError(file.sourceName, .refusedPage(line: line)))
+      }
       var sorted = exports.sorted { LogFileName.naturallyPrecedes($0.path, $1.path) }
       if sorted.count == 1 { sorted[0].isOfOneNode = false }
       let groups = [sorted.filter { !$0.isOfOneNode }] + sorted.filter(\.isOfOneNode).map { [$0] }
@@ -55,12 +61,12 @@ extension SourceTreeBuilder {
   private mutating func logs(in exports: [DiscoveredFile]) -> [DiscoveredFile] {
     guard let normalizer, let first = exports.first else { return [] }
     let splitter = ExportSplitter(in: normalizer.spoolOptions.directories)
-    var completeness = ExportCompleteness()
+    let completeness = ExportCompleteness()
     var logs: [ExportSplitter.Log]
     func report(_ kind: InputError.Kind) { tree.errors.append(InputError(first.sourceName, kind)) }
     do throws(SystemError) {
       for (index, export) in exports.enumerated() {
-        try normalizer.read(export, number: index, into: splitter, &completeness)
+        try normalizer.read(export, number: index, into: splitter, completeness)
       }
       logs = try splitter.finish(zones: zones)
     } catch {
@@ -71,7 +77,8 @@ extension SourceTreeBuilder {
       report(.exportLacks(field))
       return []
     }
-    if let error = completeness.error { report(error) }
+    let shortfall = completeness.error
+    if let shortfall { report(shortfall) }
     if splitter.hasTooManyLogs { report(.tooManyLogs(most: ExportSplitter.maxLogs)) }
     let nodes = Set(logs.map(\.node)).subtracting([""]).sorted()
     if nodes.count > Self.maxNodes { report(.tooManyNodes(nodes.count, most: Self.maxNodes)) }
@@ -79,7 +86,9 @@ extension SourceTreeBuilder {
     if nodes.count > 1 { logs.removeAll { !nodes.prefix(Self.maxNodes).contains($0.node) } }
     // The first hits of a sorted search are a whole period.
     let isSorted = min(splitter.steps.forward, splitter.steps.back) == 0
-    let hasHoles = completeness.hasFailed || completeness.error != nil && !isSorted
+    let hasHoles =
+      completeness.hasFailed || completeness.goesOnAfterRefusal
+      || (shortfall != nil || completeness.hasRefusal) && !isSorted
     let sources = exports.map {
       ExportPart.Source(path: $0.path, shown: $0.shown, lineNumbers: $0.lineNumbers)
     }
@@ -100,12 +109,14 @@ extension SourceTreeBuilder {
   ///
   /// Beside other exports, the name of one node's export becomes a part of the log's, where it tells nodes apart as in `n1-nacos.log`.
   private static func path(of log: ExportSplitter.Log, in export: DiscoveredFile) -> Path {
-    let name = export.shown == SpooledInput.displayName ? Path("stdin") : export.path.lastComponent
+    var name = export.shown == SpooledInput.displayName ? Path("stdin") : export.path.lastComponent
+    if export.isNamedClientLog || LogKind.of(fileName: name.text) != .unknown {
+      name = Path(Array(ExportPart.namePrefix.utf8) + name.bytes)
+    }
     if log.node.isEmpty, export.isOfOneNode {
       let stem = name.bytes.prefix { $0 != UInt8(ascii: ".") } + "-".utf8
-      return log.path.bytes.isEmpty
-        ? export.path
-        : export.path.parent.appending(Path(Array(stem) + log.path.lastComponent.bytes))
+      return export.path.parent.appending(
+        log.path.bytes.isEmpty ? name : Path(Array(stem) + log.path.lastComponent.bytes))
     }
     let names = [Path(log.node)] + (log.path.bytes.isEmpty ? [name] : log.path.components)
     return names.filter { !$0.bytes.isEmpty }.reduce(export.path) { $0.appending($1) }
@@ -134,15 +145,20 @@ extension InputNormalizer {
   /// Passes the records of one export to `splitter`, and records any damage as an error.
   fileprivate func read(
     _ export: DiscoveredFile, number: Int, into splitter: ExportSplitter,
-    _ completeness: inout ExportCompleteness
+    _ completeness: ExportCompleteness
   ) throws(SystemError) {
     let reader = FileReader(try OpenFile(export.path), isPlain: true)
-    var (isLast, failure, found) = (false, SystemError?.none, completeness)
+    var (isLast, failure, refusedLine) = (false, SystemError?.none, Int?.none)
     let scanner = ExportScanner {
       isLast || failure != nil ? nil : self.read(export.path, reader, isLast: &isLast)
     }
-    scanner.onContainer = { found.observe($0, count: $1) }
+    scanner.onContainer = completeness.observe
+    scanner.onRefusal = { line in
+      refusedLine = refusedLine ?? line
+      completeness.recordRefusal()
+    }
     scanner.onRecord = { record, line in
+      guard completeness.isNew(record) else { return }
       let source = ExportPart.source(export: number, line: line)
       do throws(SystemError) {
         try splitter.append(record, source: source, layout: export.readOptions.format)
@@ -150,7 +166,9 @@ extension InputNormalizer {
     }
     scanner.scan()
     if let failure { throw failure }
-    completeness = found
+    if let line = refusedLine {
+      errors.append(InputError(export.sourceName, .refusedPage(line: export.originalLine(line))))
+    }
     if let line = scanner.damagedLine {
       errors.append(InputError(export.sourceName, .damagedExport(line: export.originalLine(line))))
     }

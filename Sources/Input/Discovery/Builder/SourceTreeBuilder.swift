@@ -46,7 +46,7 @@ struct SourceTreeBuilder: Sendable {
   /// Whether this is the final build, in which deferred probes must run.
   var isLast = false
   /// Whether only one source was given.
-  private var isAlone = false
+  private(set) var isAlone = false
   /// Whether reading outside the current source is forbidden.
   private(set) var isConfined = false
   /// Whether the current source was fetched from a remote machine, which may host several nodes.

@@ -59,6 +59,7 @@ struct CSVDecoder {
       let separator = names[1].map { line[$0.lowerBound] } ?? 0x0A
       let titles = line.filter { $0 != 0x22 && $0 != 0x0D }.split(separator: separator)
       let roles = Set(fieldNames(titles.map(Array.init)).compactMap(ExportFields.role))
+        .subtracting([.id, .error])
       // One known word is more likely the caption of a paste, if it is Chinese or follows other text.
       guard
         roles.count > 1

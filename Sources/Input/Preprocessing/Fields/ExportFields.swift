@@ -12,10 +12,14 @@ enum ExportFields {
     /// The time at which the line was read, unless the pipeline replaced it.
     case collected
     case namespace, pod, container, host, file, offset
+    /// The id that a search engine has given the record.
+    case id
     /// How many records matched, and whether that is only a lower bound.
     case total, totalRelation
     /// Set if the search did not finish everywhere.
     case failure
+    /// Set in the response to a request that was refused, but also in the record of a logged error.
+    case error
     /// An object whose fields count as those of the record.
     case envelope
   }
@@ -45,7 +49,8 @@ enum ExportFields {
       [
         .envelope: ["_source", "fields"], .total: ["total", "total.value"],
         .totalRelation: ["total.relation"],
-        .failure: ["timed_out", "terminated_early", "_shards.failed"],
+        .failure: ["timed_out", "terminated_early", "_shards.failed"], .id: ["_id"],
+        .error: ["error"],
       ]
     ),
     (
@@ -61,7 +66,7 @@ enum ExportFields {
         .message: ["line"], .collected: ["tsNs"],
         .namespace: ["labels.namespace", "stream.namespace"], .pod: labels("pod", "pod_name"),
         .container: labels("container"), .host: labels("host", "hostname", "instance"),
-        .file: labels("filename"),
+        .file: labels("filename"), .error: ["errorType"],
       ]
     ),
     (
@@ -81,13 +86,14 @@ enum ExportFields {
         .namespace: tags("_namespace_"), .pod: tags("_pod_name_"),
         .container: tags("_container_name_"), .host: ["__tag__:__hostname__", "__source__"],
         .file: ["__tag__:__path__"], .offset: tags("__file_offset__"),
+        .error: ["errorCode"],
       ]
     ),
     (
       "Tencent's Cloud Log Service",
       [
         .message: ["__CONTENT__"], .collected: ["__TIMESTAMP__"], .host: ["__HOSTNAME__"],
-        .file: ["__FILENAME__"],
+        .file: ["__FILENAME__"], .error: ["Response.Error"],
       ]
     ),
     ("Splunk", [.envelope: ["result"], .message: ["_raw"], .collected: ["_time"]]),
@@ -95,7 +101,10 @@ enum ExportFields {
       "Google Cloud Logging",
       [.envelope: ["jsonPayload"], .message: ["textPayload"], .level: ["severity"]]
     ),
-    ("CloudWatch Logs", [.message: ["@message"], .host: ["@logStream", "logStreamName"]]),
+    (
+      "CloudWatch Logs",
+      [.message: ["@message"], .host: ["@logStream", "logStreamName"], .error: ["__type"]]
+    ),
     ("Azure Monitor", [.pod: ["PodName"], .container: ["ContainerName"]]),
     ("journald", [.collected: ["__REALTIME_TIMESTAMP"], .host: ["_HOSTNAME"]]),
     (

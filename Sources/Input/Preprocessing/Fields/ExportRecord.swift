@@ -43,6 +43,9 @@ package struct ExportRecord: Sendable {
     [self[.pod], self[.container], self[.host]].first { !$0.isEmpty } ?? []
   }
 
+  /// Whether the message or a field gives a time, as in every record of a log.
+  var isDated: Bool { isWhole || !date.isEmpty }
+
   /// The text of the field that best dates a parsed record.
   var date: [UInt8] {
     let hasBoth = !self[.time].isEmpty && !self[.collected].isEmpty
@@ -117,6 +120,7 @@ package struct ExportRecord: Sendable {
   mutating func read(_ name: ExportFields.Name, _ value: ArraySlice<UInt8>, depth: Int = 0) {
     guard let entry = ExportFields.entries[name], depth < Self.maxDepth else { return }
     let isObject = value.first == UInt8(ascii: "{")
+    if entry.role == .error, isObject { set(.error, toText: Array("true".utf8)) }
     if entry.role == .envelope {
       if isObject { read(members: value, depth: depth + 1) } else { read(pairs: value, depth) }
     } else if isObject, entry.hasChildren {
@@ -156,7 +160,7 @@ package struct ExportRecord: Sendable {
       (ownTime, messageIndex) = (time, index)
     // Kibana writes `-` for a missing value, and OpenTelemetry 0 for a missing time.
     case _ where text.isEmpty || text == [UInt8(ascii: "-")]: return
-    case .time, .collected, .failure:
+    case .time, .collected, .failure, .error:
       if text == [UInt8(ascii: "0")] || text.elementsEqual("false".utf8) { return }
     case .namespace, .pod, .container, .host:
       text = text.prefix(255).trimmingPrefix([0x2F]).map { Self.isOfName($0) ? $0 : 0x2D }

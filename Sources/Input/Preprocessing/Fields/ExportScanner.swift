@@ -12,6 +12,8 @@ final class ExportScanner {
   var onRecord: (ExportRecord, _ line: Int) -> Void = { _, _ in }
   /// Receives each object without a message, and the number of records inside it.
   var onContainer: (ExportRecord, _ count: Int) -> Void = { _, _ in }
+  /// Receives the line of each error that stands in place of a response; if nil, those are read like other input.
+  var onRefusal: ((_ line: Int) -> Void)?
   /// Whether the first line is a complete value, so that reading can go on after a damaged one.
   private(set) var hasLines = false
   /// The first line that could not be read.
@@ -26,6 +28,8 @@ final class ExportScanner {
   private var position = (index: 0, line: 1)
   private var count = 0
   private var latest = ExportRecord()
+  /// Whether records were found inside a response, so that the input is no console.
+  private var hasResponses = false
 
   /// The maximum depth searched; OpenTelemetry has its records at the seventh level.
   private static let maxDepth = 10
@@ -89,18 +93,34 @@ final class ExportScanner {
   private func scan(line: ArraySlice<UInt8>) {
     let text = ExportRecord.withoutFraming(line)
     var record = ExportRecord()
-    if record.read(members: text), record.hasMessage { return emit(record) }
+    if record.read(members: text), record.hasMessage {
+      if !skipRefusal(record, text) { emit(record) }
+      return
+    }
     if PastedJSONBuffer.begins(Array(text.prefix(64))) {
+      let before = count
       if !JSONLineReader.values(in: text, { collect($0, ExportRecord(), depth: 0) }) {
         markDamage()
       }
+      hasResponses = hasResponses || count > before + 1
     } else if text.contains(where: { $0 > 0x20 }), !Self.isRemark(text) {
+      // Loki and proxies refuse in plain text or HTML.
+      if hasResponses, let onRefusal { return onRefusal(self.line(at: line.startIndex)) }
       // A console has plain lines among the JSON.
       record = latest.inherited
       record.set(.collected, toText: latest[latest[.collected].isEmpty ? .time : .collected])
       record.set(.message, toText: Array(line), at: line.startIndex)
       emit(record)
     }
+  }
+
+  /// Reports an object that has an error and no record of a log, and returns whether it is one.
+  private func skipRefusal(_ object: ExportRecord, _ text: ArraySlice<UInt8>) -> Bool {
+    guard let onRefusal, !object[.error].isEmpty, !object.isDated,
+      !Self.records(in: Array(text)).contains(where: \.isDated)
+    else { return false }
+    onRefusal(line(at: text.startIndex))
+    return true
   }
 
   // MARK: values in memory
@@ -111,6 +131,8 @@ final class ExportScanner {
     switch value.first {
     case UInt8(ascii: "{"):
       guard record.read(members: value) else { return markDamage() }
+      // One document may hold an array of responses.
+      if depth < 3, skipRefusal(record, value) { return }
       if record.hasMessage { return emit(record) }
       let (before, inherited) = (count, record.inherited)
       _ = JSONLineReader.members(of: value) { collect($1, inherited, depth: depth + 1) }

@@ -7,8 +7,8 @@ from tempfile import TemporaryDirectory
 
 from .. import cases, tool
 from ..suite import Context, Options, Result
-from . import records
-from .flawed import FLAWED
+from . import forms, records
+from .flawed import FLAWED, SLS_REFUSAL
 from .forms import FORMS
 from .records import Record
 
@@ -54,6 +54,26 @@ def _flaw_is_named(
     yield from cases.text_problems((done.stdout + done.stderr).decode(), [says], never=["✓"])
 
 
+def _refused_file_is_named(capture: Path, context: Context, folder: Path) -> Iterator[str]:
+    (folder / "page1.json").write_text(forms.json_lines([list(map(forms.sls, _read(capture)))]))
+    (folder / "page2.json").write_text(forms.json_lines([SLS_REFUSAL]))
+    done = tool.run(context, folder, statuses=(2,))
+    yield from cases.text_problems((done.stdout + done.stderr).decode(), ["page2.json: has an error"], never=["✓"])
+
+
+def _name_changes_nothing(text: str, names: tuple[str, ...], context: Context, folder: Path) -> Iterator[str]:
+    """No record says which log it is from, and the names are those of Nacos's own logs."""
+    outcomes = {}
+    for name in "export.txt", *names:
+        (folder / name).write_text(text)
+        report = tool.report(context, folder / name, statuses=(1,))
+        outcomes[name] = _outcome(report), [[log["log"] for log in node["logs"]] for node in report["nodes"]]
+    yield from (f"{name}: {outcomes[name]}" for name in names if outcomes[name] != outcomes["export.txt"])
+    tool.run(context, "collect", folder / names[0], "-o", folder / "logs.tar.gz", statuses=(0,))
+    if (collected := _outcome(tool.report(context, folder / "logs.tar.gz", statuses=(1,)))) != outcomes["export.txt"][0]:
+        yield f"collected: {collected}"
+
+
 def _plain_report(context: Context, capture: Path) -> tool.Json:
     with TemporaryDirectory(prefix="nacoscope-exports-") as folder:
         records.write_plain(_read(capture), Path(folder))
@@ -61,7 +81,7 @@ def _plain_report(context: Context, capture: Path) -> tool.Json:
 
 
 def score(context: Context, options: Options) -> Result:
-    """Options: `recordings`, `healthy` (the recording of the flawed exports), `only`."""
+    """Options: `recordings`, `healthy` (the recording of the flawed exports), `named` (a fixture with an incident), `only`."""
     checks: dict[str, cases.Check] = {}
     for recording in options["recordings"]:
         capture = context.capture(recording)
@@ -70,4 +90,11 @@ def score(context: Context, options: Options) -> Result:
             checks[f"{recording}: {name}"] = functools.partial(_same_report, capture, name, expected)
     for name, write, says in FLAWED:
         checks[name] = functools.partial(_flaw_is_named, context.capture(options["healthy"]), name, write, says)
+    checks["refused page in its own file"] = functools.partial(_refused_file_is_named, context.capture(options["healthy"]))
+    incident = records.read(context.root / "fixtures" / options["named"])
+    for text, names in (
+        (forms.json_lines(map(forms.without_file, incident)), ("nacos.json", "nacos.log", "naming-server.json", "access_log.json")),
+        (forms.syslog(incident), ("nacos.syslog", "nacos.log")),
+    ):
+        checks[f"named {names[0]}"] = functools.partial(_name_changes_nothing, text, names)
     return cases.score_checks(checks, context, options)

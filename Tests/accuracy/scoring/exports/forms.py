@@ -68,7 +68,7 @@ def directory_on_one_host(record: Record) -> Json:
 
 
 def hit(record: Record) -> Json:
-    return {"_index": "filebeat-8", "_id": f"{record.node}{record.nanoseconds}", "_score": None, "_source": filebeat(record)}
+    return {"_index": "filebeat-8", "_id": f"{record.node}{record.nanoseconds}x{record.offset}", "_score": None, "_source": filebeat(record)}
 
 
 def search_response(records: Iterable[Record], total: int, relation: str = "eq", failed_shards: int = 0) -> str:
@@ -80,6 +80,20 @@ def search_response(records: Iterable[Record], total: int, relation: str = "eq",
 def scroll_pages(records: list[Record]) -> list[str]:
     hits = shuffled(records)
     return [search_response(hits[start : start + PAGE_SIZE], len(hits)) for start in range(0, len(hits), PAGE_SIZE)]
+
+
+def overlapping_pages(records: list[Record]) -> str:
+    """Every page begins with the last hits of the one before, as with a search from the last time on."""
+    starts = range(0, len(records), PAGE_SIZE - 500)
+    return "\n".join(search_response(records[start : start + PAGE_SIZE], len(records)) for start in starts)
+
+
+def without_file(record: Record) -> Json:
+    return {"date": record.time.timestamp(), "log": record.text, "hostname": record.node}
+
+
+def syslog(records: list[Record]) -> str:
+    return "".join(f"{line.time.isoformat()} {line.node} nacos {line.text}\n" for line in single_lines(records))
 
 
 def query_range(records: list[Record]) -> str:
@@ -165,6 +179,7 @@ FORMS: dict[str, Callable[[list[Record]], str | list[str]]] = {
     "search-response.json": lambda records: search_response(reversed(records), len(records)),
     "scroll-pages.json": scroll_pages,
     "scroll-in-one-file.json": lambda records: "\n".join(scroll_pages(records)),
+    "overlapping-pages.json": overlapping_pages,
     "loki-query-range.json": query_range,
     "logcli-instance-label.jsonl": lambda records: json_lines(map(logcli, reversed(single_lines(records)))),
     "logcli-by-node.jsonl": logcli_by_node,
