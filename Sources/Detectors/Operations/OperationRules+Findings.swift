@@ -223,8 +223,15 @@ extension OperationRules {
         guard cluster.membership.wasMember(replay.node, at: mark.at) else { return false }
         // Held when the record went: held now without having been added since, or removed since.
         let next = replay.transitions.first { $0.changedAt > mark.at && isMine($0) }
-        return next.map { !$0.kind.isArrival }
-          ?? !publishers(on: replay).isEmpty
+        if let next { return !next.kind.isArrival }
+        // An arrival has no transition until the next list, which a live report need not wait for.
+        return publishers(on: replay).contains { client in
+          let last = replay.transitions.last { $0.client == client }
+          let isNewer =
+            cluster.names.isConnection(client)
+            && cluster.names.epochMilliseconds(client) > mark.at.milliseconds
+          return !isNewer && last?.kind != .gone
+        }
       }
       // If other nodes have removed it, a node's own line about that may not have been read.
       if holders.count < facts.replays.count {
