@@ -23,6 +23,7 @@ package struct FollowLoop: ~Copyable {
   /// The log time up to which all findings have been reported; nil if the state file has none.
   private var position: Int64?
   private var begins: LogStartTimes?
+  private var tasks: OpenTasks
 
   private var notice: SystemdNotifier
   private var lastSave = MonotonicClock.milliseconds
@@ -90,6 +91,7 @@ package struct FollowLoop: ~Copyable {
     known = KnownIssueFilter(session.known, decoding: sections[KnownIssueFilter.section])
     position = Int64(String(decoding: sections[FollowLoop.position] ?? [], as: UTF8.self))
     begins = sections[LogStartTimes.section].flatMap { LogStartTimes(decoding: $0) }
+    tasks = sections[OpenTasks.section].flatMap { OpenTasks(decoding: $0) } ?? OpenTasks()
     reporter = FollowReporter(session, sections: sections, position: position, begins: begins)
     plan.followsFrom = position.map { Instant($0) } ?? .distantFuture
     live = LiveSession(
@@ -208,7 +210,10 @@ package struct FollowLoop: ~Copyable {
   }
 
   private mutating func pollLogs(_ now: Int64) {
+    let wasOutdated = live.run.isOutdated
     if live.poll(now: now, shouldStop: session.shouldStop) { isDirty = true }
+    live.run.findLaggingNodes(now: now, wall: WallClock.milliseconds)
+    if wasOutdated, !live.run.isOutdated { (reported, isDirty) = (nil, true) }
     if let monitor = live.monitor, monitor.readCount != answers.readCount {
       let fingerprint = monitor.registry.fingerprint
       if fingerprint != answers.fingerprint { reported = nil }
@@ -269,7 +274,9 @@ package struct FollowLoop: ~Copyable {
     alarms.record(fingerprint: present.alarmHash, at: now)
     checkedEventCount = analyzedEventCount
     let isNews = present.hash != reported?.hash || hasPendingChanges
-    let needsUpdate = reporter.needsUpdate(hasNewLines: hasNewLines)
+    // Any line may show the end of an unknown task.
+    let needsUpdate =
+      reporter.needsUpdate(hasNewLines: hasNewLines) || hasNewLines && !tasks.unknown.isEmpty
     guard isNews || isDirty && showsAll || needsUpdate || canForget || isAlarming else {
       save(now, isNews: false)
       progress?.print(live.run.newestTimestamps)
@@ -288,7 +295,8 @@ package struct FollowLoop: ~Copyable {
     if !isUnchanged { awaitedReport = nil }
     let isReused = awaitedReport != nil
     let analyzed = awaitedReport ?? live.report(reusing: present)
-    let (whole, diagnosis) = known.partition(analyzed)
+    let awaited = awaitedNodes()
+    let (completed, whole, diagnosis) = diagnose(analyzed, mayEndTasks: awaited.isEmpty)
     let report = diagnosis.facts
     isDirty = now - live.lastGrowth < LiveSession.idleMs
     reported = (present.hash, present.troubleHash)
@@ -299,7 +307,7 @@ package struct FollowLoop: ~Copyable {
     warnOfRejectedInput(in: whole.facts)
     connectionReporter.recordOutages(in: whole.facts)
     adoptPast(beside: report)
-    let moment = moment(of: report, reached: live.run.reached)
+    let moment = moment(of: report, reached: live.run.reached, awaiting: awaited)
     reporter.summarizePast(diagnosis, at: moment)
 
     // The findings that the previous run reported are known only after its logs have been reread.
@@ -308,11 +316,35 @@ package struct FollowLoop: ~Copyable {
     }
     if !lacksNode { begins = LogStartTimes(report) }
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
-    save(now, isNews: reporter.isChanged)
-    if showsAll, !isReused { unpublished = (analyzed, live.run.finishedResults) }
+    save(now, isNews: reporter.isChanged || tasks.isChanged)
+    if showsAll, !isReused { unpublished = (completed, live.run.finishedResults) }
     if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(whole) }
     hasLeftovers = true
     progress?.print(live.run.newestTimestamps)
+  }
+
+  /// The nodes whose lines are still to come, or all if some that have come are not yet analysed in order.
+  private func awaitedNodes(isLast: Bool = false) -> [InputText] {
+    let late =
+      live.run.isOutdated
+      ? Array(live.run.nodeNames.dropFirst()) : live.run.overdueNodes(isLast: isLast)
+    return (live.disconnected.map(\.node) + late).distinct.map { InputText($0) }
+  }
+
+  /// Compares a report with the earlier tasks, and returns it with those that it cannot show, and its diagnoses.
+  private mutating func diagnose(_ analyzed: Facts, mayEndTasks: Bool) -> (
+    report: Facts, whole: Diagnosis, reported: Diagnosis
+  ) {
+    let (whole, reported) = known.partition(analyzed)
+    let lost = lacksNode ? nil : begins.map(LogStartTimes(analyzed).periods)
+    tasks.update(
+      reported, lost: lost ?? [], mayEnd: mayEndTasks && live.run.isPastCheckpoint,
+      states: live.instanceStates)
+    guard !tasks.unknown.isEmpty else { return (analyzed, whole, reported) }
+    var report = analyzed
+    report.inputProblems += tasks.problems(in: analyzed)
+    let diagnoses = known.partition(report)
+    return (report, diagnoses.whole, diagnoses.reported)
   }
 
   /// Names each path that cannot be read once, without waiting for a report, which needs logs.
@@ -331,9 +363,11 @@ package struct FollowLoop: ~Copyable {
     guard settings.verbosity != .quiet else { return }
     let named = live.run.unreadablePaths.filter { namedPaths.contains(InputText($0.source)) }
     for problem in report.inputProblems
-    where !named.contains(where: {
-      InputText($0.source) == problem.source && problem.reason == .error($0.words)
-    }) {
+    where !(problem.isDoubt && rejectedInputs.contains(problem.source))
+      && !named.contains(where: {
+        InputText($0.source) == problem.source && problem.reason == .error($0.words)
+      })
+    {
       session.processEnvironment.printMessage(problem)
     }
   }
@@ -369,6 +403,7 @@ package struct FollowLoop: ~Copyable {
     var sections = reporter.save()
     sections[KnownIssueFilter.section] = known.encoded
     sections[LogStartTimes.section] = begins?.encoded
+    (sections[OpenTasks.section], tasks.isChanged) = (tasks.encoded, false)
     sections[RegistryMonitor.stateSection] = live.monitor?.registry.lastingDifferences.json
     sections[FollowLoop.position] = position.map { Array(String($0).utf8) }
     state?.file.write(sections)
@@ -379,13 +414,15 @@ package struct FollowLoop: ~Copyable {
     live.run.checkpointReport = nil
     reporter.adopt(
       checkpoint: checkpoint, beside: report,
-      disconnected: live.disconnected.map { InputText($0.node) })
+      disconnected: live.disconnected.map { InputText($0.node) }, unknownIDs: tasks.unknownIDs)
   }
 
-  private func moment(of report: Facts, reached: Int64, isLast: Bool = false) -> FollowMoment {
+  private func moment(
+    of report: Facts, reached: Int64, awaiting nodes: [InputText], isLast: Bool = false
+  ) -> FollowMoment {
     FollowMoment(
-      of: report, reached: reached, isLast: isLast,
-      disconnected: live.disconnected.map { InputText($0.node) },
+      of: report, reached: reached, isLast: isLast, disconnected: nodes,
+      unknownIDs: tasks.unknownIDs,
       retentionMs: live.run.plan.retentionMs)
   }
 
@@ -407,20 +444,23 @@ package struct FollowLoop: ~Copyable {
       return nil
     }
     let reached = live.run.reached
-    let recent = live.finish()
-    let diagnosis = known.partition(recent).reported
+    let (analyzed, earlierTasks) = (live.finish(), tasks)
+    let awaited = awaitedNodes(isLast: true)
+    let (recent, _, diagnosis) = diagnose(analyzed, mayEndTasks: awaited.isEmpty)
     let report = diagnosis.facts
     checkNodeNames()
     checkLimits(against: report)
     nameOlderLogs(of: report)
     adoptPast(beside: report)
-    let moment = moment(of: report, reached: reached, isLast: true)
+    let moment = moment(of: report, reached: reached, awaiting: awaited, isLast: true)
     if !(isStopped && state != nil) {
       hasPendingChanges = reporter.reportChanges(diagnosis, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
       if !lacksNode {
         begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)
       }
+    } else {
+      tasks = earlierTasks
     }
     reporter.printSummary(of: diagnosis, at: moment)
     write()

@@ -11,7 +11,8 @@ package import Remote
 // remote source into a private directory, which `LogFollower` tails like any other. `MirrorProgress` keeps the
 // watermark behind the oldest copy. After 10 s without a connection the run goes on: `ClusterState.disconnectedSince`
 // marks the node, and `Analyzer` freezes the findings that its lines opened. A timeline cannot go back, so the run
-// restarts when the node's backlog is complete. The same happens if the local files of a node vanish and return.
+// restarts when the node's backlog is complete. The same happens if the local files of a node vanish and return,
+// or lag behind those of its peers.
 
 /// Feeds a live run from its sources, for `follow`, `status --timeout` and `status --watch`.
 ///
@@ -147,6 +148,15 @@ final class LiveSession {
     withAnswers(withConnectionProblems(run.report(reusing: snapshot)))
   }
 
+  /// The present state of every instance, which costs as much as a report.
+  func instanceStates() -> ClusterStatus? {
+    let query = run.plan.status
+    run.plan.status = StatusQuery(all: true)
+    defer { run.plan.status = query }
+    let logged = run.report()
+    return (monitor.map { logged.applying($0.registry, withFindings: false) } ?? logged).status
+  }
+
   /// Reads the remaining input and completes the analysis as `analyze` would.
   func finish() -> Facts { withAnswers(finishLogs()) }
 
@@ -172,15 +182,17 @@ final class LiveSession {
 
   // MARK: remote sources
 
-  /// The nodes whose stream has ended, or whose files have vanished.
+  /// The nodes whose stream has ended, or whose files have vanished or lag.
   private var lostLocally: [NodeConnection] {
     func lost(_ node: String, _ source: String, since: Int64, _ reason: String?) -> NodeConnection {
       NodeConnection(
         node: node, address: "\(node)=\(source)", state: .lost, since: since, reason: reason)
     }
     let reason = language.pick(FollowWords.logsVanished)
+    let lag = language.pick(FollowWords.logsLag)
     return run.nodesOfLostStreams.map { lost($0.node, $0.source, since: $0.since, nil) }
       + run.vanishedNodes.map { lost($0.node, $0.directory, since: $0.since, reason) }
+      + run.laggingNodes.map { lost($0.node, $0.directory, since: $0.since, lag) }
   }
 
   private var isCopying: Bool { connections.contains { $0.state == .catchingUp } }

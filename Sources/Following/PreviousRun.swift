@@ -74,6 +74,14 @@ struct LogStartTimes {
     return writer.bytes
   }
 
+  /// The periods that a log of `former` had, and that it lacks now.
+  func periods(lostSince former: LogStartTimes) -> [Facts.Interval] {
+    former.begins.compactMap { name, begin in
+      let now = begins[name]
+      return now ?? .max > begin ? Facts.Interval(from: begin, to: now) : nil
+    }
+  }
+
   /// Whether any log in `former` now starts later or is missing.
   func isWithoutSome(of former: LogStartTimes) -> Bool {
     former.begins.contains { name, begin in begins[name].map { $0 > begin } ?? true }

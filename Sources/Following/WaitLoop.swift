@@ -43,13 +43,10 @@ package struct WaitLoop {
       repeat {
         _ = live.poll(now: MonotonicClock.milliseconds)
       } while live.run.hasMore && !live.run.hasCaughtUp && !live.run.awaitsStreams && !isCancelled()
-      let lateCount = live.run.lateCount
       let readMs = MonotonicClock.milliseconds - start
       let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
       if !isFirstRun { follow(endingAt: end, until: isMet) }
       if isCancelled() { return Facts() }
-      // Records that arrived late were analysed out of order, so only a new run gives the right state.
-      if live.run.lateCount > lateCount { live.restart() }
       // A live report lacks the newest seconds, in which the instance may have come back.
       let logged = withOutdatedLogs(live.finishLogs())
       var report = live.withAnswers(logged)
@@ -75,13 +72,12 @@ package struct WaitLoop {
 
   /// Polls until the condition is met, a record arrives late, or the time is up.
   private func follow(endingAt end: Int64, until isMet: (Facts) -> Bool) {
-    let lateCount = live.run.lateCount
     var reports = AdaptiveThrottle(minIntervalMs: 400, share: 4, maxIntervalMs: 5_000)
     while case let now = MonotonicClock.milliseconds, now < deadline, !isCancelled(),
       !isHopeless
     {
       // Without a node the condition cannot be met, and each final report would retry its login at once.
-      if live.disconnected.isEmpty, now >= end || live.run.lateCount > lateCount { return }
+      if live.disconnected.isEmpty, now >= end || live.run.isOutdated { return }
       _ = live.poll(now: now)
       if live.run.hasCaughtUp, reports.isDue(now) {
         reports.begin(MonotonicClock.milliseconds)

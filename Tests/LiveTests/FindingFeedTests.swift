@@ -67,7 +67,7 @@ struct FindingFeedTests {
     var feed = FindingFeed()
     #expect(messages(&feed, report([finding(healed: false)])) == ["new f-1"])
     #expect(messages(&feed, report([finding("f-2", healed: false)])).isEmpty)
-    #expect(feed.openIDs == ["f-1"])
+    #expect(feed.openIDs(at: FollowMoment(of: Facts())) == ["f-1"])
     #expect(messages(&feed, report([finding("f-2", healed: true)])) == ["healed f-1"])
   }
 

@@ -26,6 +26,9 @@ extension Facts {
 }
 
 extension Facts.Subject {
+  /// The subject of what is about no instance or service.
+  package static let unnamed = Self()
+
   /// The subject without its client id if the IP address is known.
   package var short: Self {
     var copy = self

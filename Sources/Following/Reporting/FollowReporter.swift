@@ -41,6 +41,7 @@ struct FollowReporter {
     }
     if !settings.writesJSONLines || session.alarm != nil {
       feed = FollowFeed(savedFeed, lateAfterMs: settings.overMs)
+      feed?.trustsSavedIncidents = sections[OpenTasks.section] != nil
     }
     hasSavedFeed = savedFeed != nil
   }
@@ -69,14 +70,16 @@ struct FollowReporter {
   }
 
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
-  mutating func adopt(checkpoint: Facts?, beside report: Facts, disconnected: [InputText]) {
+  mutating func adopt(
+    checkpoint: Facts?, beside report: Facts, disconnected: [InputText], unknownIDs: Set<String>
+  ) {
     if let checkpoint {
       findings?.adopt(checkpoint, wasComplete: previous?.begins.isFinal != false)
       // The operations of a node that is not connected are missing here, and would be repeated later.
       let horizon = disconnected.isEmpty ? previous?.settledUntil : previous?.end
       let moment = FollowMoment(
         of: checkpoint, reached: previous?.end, isLast: previous?.begins.isFinal == true,
-        disconnected: disconnected)
+        disconnected: disconnected, unknownIDs: unknownIDs)
       feed?.adopt(
         Diagnosis(checkpoint), at: moment, horizon: horizon,
         lacksOldLogs: previous?.history(in: checkpoint) != nil)
@@ -119,7 +122,7 @@ struct FollowReporter {
     let areFindingsPending = findings?.update(
       report, at: moment, known: known, isHistory: isHistory, deliver: session.reportChange)
     session.setReport(nil)
-    if let findings { session.alarm?.update(open: findings.openIDs) }
+    if let findings { session.alarm?.update(open: findings.openIDs(at: moment)) }
     let areMessagesPending = feed?.update(
       diagnosis, at: moment, known: known, isHistory: isHistory,
       deliver: session.announce)

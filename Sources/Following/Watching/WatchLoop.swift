@@ -26,10 +26,6 @@ package struct WatchLoop {
   private var shownProgress: Progress?
   private var shownProblems: [Message] = []
   private var hasEnded = false
-  private var rereads = AdaptiveThrottle(minIntervalMs: 60_000, share: 50, maxIntervalMs: 600_000)
-  /// The number of records that are out of order in the logs themselves; nil until the logs have been read.
-  private var inherentLateCount: Int?
-  private var hasLateRecords: Bool { live.run.lateCount > inherentLateCount ?? .max }
 
   /// The values that change when there is something new to show.
   private struct Progress: Equatable {
@@ -86,17 +82,11 @@ package struct WatchLoop {
   /// Reads new lines, and returns whether there is a new report to show.
   private mutating func update(_ now: Int64) -> Bool {
     guard !hasEnded else { return false }
-    // Late records were analysed out of order, so only a new run gives the right state.
-    if hasLateRecords, rereads.isDue(now) {
-      rereads.begin(now)
-      live.restart()
-      (inherentLateCount, shownProgress) = (nil, nil)
-    }
+    let wasOutdated = live.run.isOutdated
     _ = live.poll(now: now) { [processEnvironment] in processEnvironment.signal() != 0 }
+    if wasOutdated, !live.run.isOutdated { shownProgress = nil }
     guard live.run.hasCaughtUp, live.monitor?.readCount != 0 else { return false }
-    if inherentLateCount == nil, rereads.last > 0 { rereads.end() }
-    inherentLateCount = min(inherentLateCount ?? .max, live.run.lateCount)
-    hasEnded = live.run.isOver && !live.run.hasMore && !hasLateRecords && live.monitor == nil
+    hasEnded = live.run.isOver && !live.run.hasMore && live.monitor == nil
     let progress = Progress(
       lastGrowth: live.lastGrowth, eventCount: live.run.judgedCount,
       readCount: live.monitor?.readCount, connections: connections)
@@ -141,7 +131,7 @@ package struct WatchLoop {
     context.connections = connections
     context.message = HeldMessages.latest(now: now)
     context.isReading =
-      !live.run.hasCaughtUp || live.run.hasMore || live.run.awaitsStreams || hasLateRecords
+      !live.run.hasCaughtUp || live.run.hasMore || live.run.awaitsStreams || live.run.isOutdated
     context.hasEnded = hasEnded
     context.position = position
     return context

@@ -44,8 +44,10 @@ package struct FindingFeed {
     set { tracker.isChanged = newValue }
   }
 
-  /// The message ids of the findings that this run has seen and that are not over.
-  package var openIDs: Set<String> { Set(tracker.openEntries.filter { $0.lead != nil }.map(\.id)) }
+  /// The message ids of the findings that are not over, and that this run has seen or cannot see.
+  package func openIDs(at moment: FollowMoment) -> Set<String> {
+    Set(tracker.openEntries.filter { $0.lead != nil || moment.keepsOpen($0) }.map(\.id))
+  }
 
   // MARK: the past
 
@@ -95,7 +97,10 @@ package struct FindingFeed {
     tracker.forget(known)
     let (pairs, missing) = match(facts)
     let scope = facts.scope
-    let changes = pairs.map { change($0, after: $1, isLast: moment.isLast) }
+    let changes = pairs.map { finding, before -> FindingChange? in
+      let change = change(finding, after: before, isLast: moment.isLast)
+      return change == .healed && before.map(moment.keepsOpen) == true ? nil : change
+    }
     // Read all evidence in one call: a compressed file must be decompressed from its start.
     let ids = zip(pairs, changes).filter { $1 != nil }.flatMap(\.0.finding.evidence)
     let cited = Dictionary(firstOf: facts.evidence.read(ids).map { ($0.id, $0) })

@@ -29,6 +29,8 @@ package struct FollowFeed {
   private var printedEntries: [String: Severity] = [:]
   /// The number of printed entries that are no longer tracked, by severity.
   private var formerCounts: [Severity: Int] = [:]
+  /// False if the saved state has no tasks, so that nothing shows the end of an incident that only it has.
+  package var trustsSavedIncidents = true
   /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
   package private(set) var needsUpdates = false
   /// Whether that message may be an alarm, and not only an end, an all-clear or a count.
@@ -159,7 +161,9 @@ package struct FollowFeed {
     guard let open = incidents.tracker.openEntries.map(\.severity).max(), open >= .warning else {
       return false
     }
-    alarmLevel = max(open, alarmLevel ?? open)
+    if trustsSavedIncidents || incidents.tracker.openEntries.contains(where: { $0.lead != nil }) {
+      alarmLevel = max(open, alarmLevel ?? open)
+    }
     return true
   }
 

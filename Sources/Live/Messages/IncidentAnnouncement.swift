@@ -13,7 +13,7 @@ struct IncidentAnnouncement {
   private let moment: FollowMoment
   /// The phase that the incident has reached, whether or not a message has said so.
   private let phase: ChangeTracker.Phase
-  /// Earlier members that may be missing only because a node is not connected.
+  /// Earlier members that may be missing only because a node is not connected, or their lines are gone.
   private var hidden: [(String, Severity)] = []
   private let isMerged: Bool
   /// The earlier entries merged into one; nil if there are none.
@@ -37,11 +37,12 @@ struct IncidentAnnouncement {
     let known = merged?.causes.map(\.id) ?? []
     merged?.causes += incident.causes.filter { past.has($0) && !known.contains($0.id) }.map(\.brief)
     previous = merged
-    if !moment.disconnected.isEmpty {
+    let isUnknown = earlier.contains(where: moment.keepsOpen)
+    if !moment.disconnected.isEmpty || isUnknown {
       let ids = Set(incident.memberIDs)
       hidden = earlier.flatMap(\.members).filter { !ids.contains($0.key) }
     }
-    if let merged, !hidden.isEmpty || !incident.isObserved(at: moment) {
+    if let merged, isUnknown || !hidden.isEmpty || !incident.isObserved(at: moment) {
       phase = merged.phase
     } else {
       phase = incident.phase(at: moment.clock)

@@ -130,6 +130,10 @@ struct ChangeTracker {
     guard scope.hasAllFindings else { return [] }
     var disproved: [Entry] = []
     for var entry in missing {
+      if moment.keepsOpen(entry) {
+        entries[entry.id]?.isMissing = false
+        continue
+      }
       let isOutOfSight = entry.lead?.precedesLogs(of: scope) ?? true
       let isClosed = isOutOfSight && entry.isOver
       if isClosed, moment.hasExpired(entry) {

@@ -11,13 +11,15 @@ package struct FollowMoment {
   package let isLast: Bool
   /// The nodes whose logs do not arrive.
   package let disconnected: [InputText]
+  /// The ids of the announced findings whose task the logs can no longer show.
+  let unknownIDs: Set<String>
   /// How long the run keeps what is over, in ms.
   package let retentionMs: Int64
 
   /// The moment of a report; `reached` is the log time up to which everything was analysed.
   package init(
     of facts: Facts, reached: Int64? = nil, isLast: Bool = false, disconnected: [InputText] = [],
-    retentionMs: Int64 = CivilCalendar.day
+    unknownIDs: Set<String> = [], retentionMs: Int64 = CivilCalendar.day
   ) {
     // Without logs, only the answers of the members tell the time.
     var now = facts.span.end
@@ -27,6 +29,7 @@ package struct FollowMoment {
     newest = min(now, facts.span.upperBound)
     self.isLast = isLast
     self.disconnected = disconnected
+    self.unknownIDs = unknownIDs
     self.retentionMs = retentionMs
   }
 
@@ -43,6 +46,11 @@ package struct FollowMoment {
 
   /// Whether something that was held back until `time` is due.
   func hasReached(_ time: Int64) -> Bool { isLast || now >= time }
+
+  /// Whether an open entry must stay so, whatever the report has of it.
+  func keepsOpen(_ entry: ChangeTracker.Entry) -> Bool {
+    !unknownIDs.isEmpty && !entry.isOver && entry.members.keys.contains(where: unknownIDs.contains)
+  }
 
   /// Whether the run no longer has to remember an entry that is over.
   func hasExpired(_ entry: ChangeTracker.Entry) -> Bool { entry.changedAt < newest - retentionMs }

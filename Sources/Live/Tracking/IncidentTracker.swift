@@ -40,7 +40,7 @@ struct IncidentTracker {
     for var update in updates(for: history, at: moment) {
       update.silence()
       if let saved = update.replaced.first, let lead = update.entry?.lead,
-        seemingEnds.contains(lead.id)
+        seemingEnds.contains(lead.id), !update.replaced.contains(where: moment.keepsOpen)
       {
         update.entry?.phase = lacksOldLogs ? .over : saved.phase
       }

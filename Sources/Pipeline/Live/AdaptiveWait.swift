@@ -15,10 +15,11 @@ struct AdaptiveWait {
   /// The number of late records at the last check; `times` counts the occasions on which it grew.
   private var count = 0
   private var times = 0
-  /// The monotonic time in ms at which the number of late records last grew.
-  private var last = Int64.min / 2
-  /// Late records that arrive within this many ms count as one occasion.
+  /// The monotonic times in ms at which the last occasion began, and at which the number last grew.
+  private var (began, last) = (Int64.min / 2, Int64.min / 2)
+  /// Late records that arrive within this many ms count as one occasion, unless they go on for `longestOccasion`.
   private static let occasion: Int64 = 5_000
+  private static let longestOccasion: Int64 = 60_000
   /// The part of `wait` that covers the difference between the nodes' clocks, in ms.
   private var coveredSkew: Int64 = 0
   /// The default wait has this much to spare, in ms.
@@ -37,14 +38,18 @@ struct AdaptiveWait {
   /// Forgets the late records so far, once something other than their arrival explains them.
   mutating func forgetLateRecords() { (count, times) = (0, 0) }
 
+  /// Takes the records that are out of order in the existing logs, for which no wait would help.
+  mutating func ignore(_ late: LateRecords) { count = Self.totals(of: late).records }
+
   /// Checks the late records and returns true if it increased `wait`.
   mutating func increaseIfNeeded(_ late: LateRecords, wait present: Int64, now: Int64) -> Bool {
-    var (records, latest) = (0, Int64(0))
-    for row in late.byFile.values where row.latest <= AdaptiveWait.longest {
-      records += row.records
-      latest = max(latest, row.latest)
-    }
+    let (records, latest) = Self.totals(of: late)
     return increaseIfNeeded(records: records, latest: latest, wait: present, now: now)
+  }
+
+  private static func totals(of late: LateRecords) -> (records: Int, latest: Int64) {
+    late.byFile.values.filter { $0.latest <= longest }
+      .reduce((0, 0)) { ($0.0 + $1.records, max($0.1, $1.latest)) }
   }
 
   /// Returns true if it increased `wait`, given the number of late records so far and their longest delay in ms.
@@ -57,7 +62,9 @@ struct AdaptiveWait {
     // The number falls when old records are forgotten.
     count = records
     guard hasGrown else { return false }
-    if now - last >= AdaptiveWait.occasion { times += 1 }
+    if now - last >= Self.occasion || now - began >= Self.longestOccasion {
+      (times, began) = (times + 1, now)
+    }
     last = now
     let wanted = present + latest + latest / 4
     guard times > 1, wanted <= AdaptiveWait.longest + present else { return false }
@@ -70,7 +77,7 @@ struct AdaptiveWait {
 
 /// Counts by file the records that arrived after the analysis had stopped waiting and moved past their time.
 ///
-/// Such records can add to findings but never reorder the timeline.
+/// Such records can add to findings, but only a new analysis puts them in order.
 struct LateRecords: Sendable {
   struct FileKey: Hashable, Sendable {
     var node: NodeID

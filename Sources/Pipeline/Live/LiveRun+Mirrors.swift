@@ -20,7 +20,9 @@ extension LiveRun {
   }
 
   /// The earliest time (UTC, ms) from which the analysis lacks a source; `Int64.min` if it lacks all of one.
-  package var gapStart: Int64? { (Array(mirrors.gaps.values) + vanishedGaps.values).min() }
+  package var gapStart: Int64? {
+    (Array(mirrors.gaps.values) + vanishedGaps.values + lagging.values.map(\.logEnd)).min()
+  }
 
   /// The errors of remote sources without logs, which are reported at once because the address is probably wrong.
   var emptyMirrors: [InputError] {

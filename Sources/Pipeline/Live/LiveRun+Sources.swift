@@ -152,6 +152,26 @@ extension LiveRun {
   /// Reads the remaining input, finishes the analysis and returns the final report.
   package mutating func finish(now: Int64) -> Facts {
     if !isOver { plan.streams.poll(now: now, wall: lastPoll.wall) }
+    // Logs that end early are judged as in a batch run.
+    if isOutdated || !lagging.isEmpty {
+      lagging = [:]
+      restart()
+    }
+    let formerLateCount = hasCaughtUp ? lateCount : .max
+    analyseRest(now: now)
+    if hasNewLines, lateCount > formerLateCount {
+      restart()
+      analyseRest(now: now)
+    }
+    errors += follow.unrecognised
+    let report = report(isLast: true)
+    // Nothing was written after the checkpoint, so the final report is also the checkpoint's report.
+    if checkpoint != nil { checkpointReport = report }
+    checkpoint = nil
+    return report
+  }
+
+  private mutating func analyseRest(now: Int64) {
     repeat {
       _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
     } while restartForClockStep()
@@ -162,12 +182,6 @@ extension LiveRun {
       analyzer.timeline.end(sources[index].run.id)
     }
     analyzer.finish()
-    errors += follow.unrecognised
-    let report = report(isLast: true)
-    // Nothing was written after the checkpoint, so the final report is also the checkpoint's report.
-    if checkpoint != nil { checkpointReport = report }
-    checkpoint = nil
-    return report
   }
 
   /// The findings at one moment, valid until the next poll.

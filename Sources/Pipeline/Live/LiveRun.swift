@@ -5,9 +5,8 @@ package import Primitives
 
 /// Analyses growing logs.
 ///
-/// It ends with the same findings as `BatchRun` unless a record arrives after the wait has expired. The caller controls
-/// time: it calls `poll` with a monotonic clock reading when the logs may have changed, and `report` when it needs a
-/// result.
+/// It ends with the same findings as `BatchRun`. The caller controls time: it calls `poll` with a monotonic clock
+/// reading when the logs may have changed, and `report` when it needs a result.
 package struct LiveRun: ~Copyable {
   /// The idle time in ms after which a log's last newline-terminated record counts as complete.
   ///
@@ -54,8 +53,12 @@ package struct LiveRun: ~Copyable {
   package var checkpointReport: Facts?
   private(set) var lastPoll = PollTime(now: 0)
   var lateness = AdaptiveWait()
-  /// The time (UTC, ms) that the analysis had reached before it began to wait for a slow clock.
-  private var formerlyReached = Int64.min
+  var rereads = RereadSchedule()
+  var lagging: [String: LaggingNode] = [:]
+  /// Whether a log has grown since the initial content; until then, a late record is out of order in its file.
+  private(set) var hasNewLines = false
+  /// The time (UTC, ms) that the analysis had reached before it read the logs again.
+  var formerlyReached = Int64.min
   /// The servers whose timestamps have jumped ahead, each with the monotonic time in ms at which they did.
   var jumps: [NodeID: Int64] = [:]
   /// The monotonic time in ms at which records began to be late.
@@ -156,16 +159,14 @@ package struct LiveRun: ~Copyable {
     let hasGrown = poll(
       PollTime(now: now, wall: wall), written: wasHeld || streams.hasUnread ? nil : written,
       isLast: false, isPressed: isPressed)
-    if lateCount > formerLateCount { recordLateRecords(now: now) }
-    if lateCount > formerLateCount, lateness.increaseIfNeeded(skew: analyzer.clockSkew, wait: wait)
-    {
-      (plan.wait, formerlyReached) = (lateness.wait, reached)
-      restart()
+    if needsReread(hasLateRecords: lateCount > formerLateCount, now: now) {
+      reread(now: now)
       _ = poll(PollTime(now: now, wall: wall), isLast: false, isPressed: isPressed)
     }
     while restartForClockStep() {
       _ = poll(PollTime(now: now, wall: wall), isLast: false, isPressed: isPressed)
     }
+    if !hasNewLines { lateness.ignore(analyzer.late) }
     if unread.isEmpty { streams.markRead() }
     return hasGrown
   }
@@ -175,7 +176,7 @@ package struct LiveRun: ~Copyable {
   /// An earlier report would soon be outdated, or would retract findings that were already reported.
   package func hasSettled(now: Int64) -> Bool {
     now - (caughtUpAt ?? now) > LiveRun.quietMs && reached >= formerlyReached
-      && !awaitsClockStep(now: now)
+      && !awaitsClockStep(now: now) && !awaitsReread(now: now)
   }
 
   /// Whether data remains for the next poll even if no log grows.
@@ -202,8 +203,8 @@ package struct LiveRun: ~Copyable {
       !files.isEmpty && !configured.contains(node)
     }
     let isBack = updateVanishedNodes(moment)
-    let isOutdated = isOtherwise || isConfigured || !grown.isEmpty && hasOutgrownSearch
-    if mayBeginAnew, isOutdated || follow.hasSplitStream || comesLate || isBack {
+    let hasOtherSetup = isOtherwise || isConfigured || !grown.isEmpty && hasOutgrownSearch
+    if mayBeginAnew, hasOtherSetup || follow.hasSplitStream || comesLate || isBack {
       if isBack { restartAfterGap() } else { restart() }
       _ = poll(moment, isLast: isLast, mayRestart: false, isPressed: isPressed)
       return true
@@ -213,14 +214,6 @@ package struct LiveRun: ~Copyable {
       .filter { sources[$0].isRead && !sources[$0].run.node.isNone }
     let hasRead = read(work, moment, isPressed)
     if isLast { markVanishedNodes(now: now, isLast: true) }
-    if mayBeginAnew, !isLast, !awaitsStepBack(now: now),
-      analyzer.timeline.newClockStep == nil,
-      lateness.increaseIfNeeded(analyzer.late, wait: wait, now: now)
-    {
-      plan.wait = lateness.wait
-      restart()
-      _ = poll(moment, isLast: isLast, mayRestart: false, isPressed: isPressed)
-    }
     return hasRead || hasMoreUnread
   }
 
@@ -230,6 +223,7 @@ package struct LiveRun: ~Copyable {
       checkpointReport, lateness, mirrors, formerlyReached
     )
     let (schedule, retained, vanished) = (schedule, retainedBegins, vanished)
+    let (lagging, notBefore) = (lagging, rereads.notBefore)
     if retained != nil { rememberZones() }
     self = LiveRun(
       plan, newPatterns ?? patterns, mark: checkpoint, retained: retained ?? begins,
@@ -239,8 +233,11 @@ package struct LiveRun: ~Copyable {
     self.mirrors = mirrors
     self.schedule = schedule
     self.vanished = vanished
+    self.lagging = lagging
+    rereads.notBefore = notBefore
     formerlyReached = reached
     markDisconnectedNodes()
+    markLaggingNodes()
   }
 
   /// The increased time to wait for late records in ms, or nil if it was never increased.
@@ -363,6 +360,7 @@ package struct LiveRun: ~Copyable {
     let source = sources[index]
     updateClock(index, from: newest, moment)
     sources[index].lastGrowth = now
+    if hasCaughtUp { hasNewLines = true }
     if hasCaughtUp, !setsTime(index) { sources[index].isAwaited = false }
     guard source.isDemultiplexed, setsTime(index), source.newest > newest else { return }
     if newest == Record.noTimestamp

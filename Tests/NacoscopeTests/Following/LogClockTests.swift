@@ -41,4 +41,13 @@ struct LogClockTests {
     #expect(asked == [false, false, false, true])
     #expect(lateness.wait == 42_000)
   }
+
+  @Test("the wait also grows if lines stay late for a minute")
+  func lastingLateness() {
+    var lateness = AdaptiveWait()
+    let second = (1...100).first {
+      lateness.increaseIfNeeded(records: $0, latest: 20_000, wait: 12_000, now: Int64($0) * 1_000)
+    }
+    #expect(second == 61)
+  }
 }

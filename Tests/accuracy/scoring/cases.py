@@ -52,11 +52,11 @@ def score(cases: Mapping[str, Case], options: Options, threads: int) -> Result:
     return Result({"passed": passed, "cases": len(names)}, failures)
 
 
-def _run(context: Context, check: Check) -> None:
+def run(context: Context, check: Check) -> None:
     with TemporaryDirectory(prefix="nacoscope-case-") as directory:
         problems = list(check(context, Path(directory)))
     require(not problems, "\n    ".join(problems))
 
 
 def score_checks(checks: Mapping[str, Check], context: Context, options: Options) -> Result:
-    return score({name: partial(_run, context, check) for name, check in checks.items()}, options, context.jobs)
+    return score({name: partial(run, context, check) for name, check in checks.items()}, options, context.jobs)

@@ -83,10 +83,10 @@ def keep_beating(logs: Path, hours: float) -> None:
 
 def _copies(text: str, step: timedelta, count: int) -> Iterator[str]:
     for number in range(1, count + 1):
-        yield _shift(text, step * number)
+        yield shift(text, step * number)
 
 
-def _shift(text: str, length: timedelta) -> str:
+def shift(text: str, length: timedelta) -> str:
     return _TIME.sub(lambda stamp: format(_parse(stamp[0]) + length, _format(stamp[0])), text)
 
 

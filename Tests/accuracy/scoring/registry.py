@@ -2,7 +2,7 @@
 
 from . import (
     agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
-    habits, harm, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, present_state,
+    habits, harm, interrupted, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, present_state,
     questions, releases, replay, report, same_answer, short_answer, since, stepped_replay, tables, traps,
     unhealthy, unread, without, wrapped,
 )
@@ -51,6 +51,7 @@ SCORERS: dict[str, Scorer] = {
     "guesses": guesses.score,
     "replay": replay.score,
     "stepped-replay": stepped_replay.score,
+    "interrupted": interrupted.score,
     "field": field.score,
     "wrapped": wrapped.score,
     "outside": outside.score,

@@ -144,7 +144,7 @@ struct SkippedFilesTests {
 
 @Suite("Records that come later than the wait are counted and named")
 struct LateRecordsTests {
-  @Test("late records are listed by node and file")
+  @Test("late records are listed by node and file, until the logs are read again")
   func late() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       let node = copy.appendingPathComponent("node1")
@@ -164,8 +164,8 @@ struct LateRecordsTests {
       try handle.seekToEnd()
       try handle.write(contentsOf: whole[(middle + 1)...])
       try handle.close()
-      for step in 101...110 as ClosedRange<Int64> { _ = run.poll(now: step * 300) }
-      let report = run.finish(now: 40_000)
+      for step in 101...103 as ClosedRange<Int64> { _ = run.poll(now: step * 300) }
+      let report = run.report()
       let row = try #require(report.late.first)
       #expect(report.late.count == 1)
       #expect(row.node == "node1")
@@ -175,6 +175,9 @@ struct LateRecordsTests {
       let text = MarkdownReport.render(Diagnosis(report), .withAppendix)
       #expect(text.contains("## Late records"))
       #expect(text.contains(row.file.unredacted))
+      let last = run.finish(now: 40_000)
+      #expect(last.late.isEmpty)
+      #expect(last.findings.map(\.id) == Fixture("delete-had-no-effect").report.findings.map(\.id))
     }
   }
 }
