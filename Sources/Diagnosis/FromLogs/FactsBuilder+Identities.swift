@@ -43,6 +43,13 @@ extension FactsBuilder {
     return subject
   }
 
+  func subject(of candidate: Operation.WriteCandidate) -> Facts.Subject {
+    subject(
+      service: candidate.service, instance: candidate.instance,
+      client: candidate.instance.isNone ? candidate.client : .none,
+      isPersistent: cluster.storage.isPersistent(candidate.instance))
+  }
+
   /// The stable id of something that begins with a record.
   func id(prefix: String, parts: [String], opener: Citation?) -> String {
     var id = StableID(parts)

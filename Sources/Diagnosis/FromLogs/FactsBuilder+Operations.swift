@@ -46,12 +46,8 @@ extension FactsBuilder {
     }
     guard operation.kind == .write else { return made }
     made.candidates = operation.candidates.prefix(8).map { candidate in
-      let subject = subject(
-        service: candidate.service, instance: candidate.instance,
-        client: candidate.instance.isNone ? candidate.client : .none,
-        isPersistent: cluster.storage.isPersistent(candidate.instance))
-      return Facts.OperationCandidate(
-        kind: candidate.kind, subject: subject, verdict: candidate.certainty,
+      Facts.OperationCandidate(
+        kind: candidate.kind, subject: subject(of: candidate), verdict: candidate.certainty,
         evidence: evidence.ids(candidate.evidence), signsOfLife: signsOfLife(of: candidate, result))
     }
     return made

@@ -101,6 +101,7 @@ extension FactsBuilder {
     assessment.listings.rows.borrowed.visit {
       if $0.end >= since { wrong.formUnion($0.operations) }
     }
+    let requests = requestTimes(among: answersQuestions ? assessment.results : [])
     return assessment.results.borrowed.indices { result in
       guard retention.shows(result.operation), let span = result.operation.span,
         selection.includes(beginning: span.from)
@@ -108,18 +109,41 @@ extension FactsBuilder {
       return span.to >= since || wrong.contains(result.operation.id)
         || result.deliveries.contains { span.to + $0.lackedMs >= since }
         || assessment.requests.findings(of: result).contains(where: selection.includes)
-        || clientRuns(after: result, at: since)
+        || clientRuns(after: result, at: since, requests)
     }
   }
 
+  /// The requests that end what `heartbeats` counts as a connection after an earlier one.
+  private func requestTimes(among results: [OperationResult]) -> RequestTimes {
+    var requests: [(subject: Facts.Subject, at: Int64)] = []
+    for operation in results.lazy.map(\.operation) where operation.wasAccepted {
+      guard let at = operation.span?.from.milliseconds else { continue }
+      if [.offline, .online, .delete, .deregister].contains(operation.kind) {
+        requests.append((subject(Finding.Subject(operation)), at))
+      }
+      requests += operation.candidates.filter { $0.kind == .online }.map { (subject(of: $0), at) }
+    }
+    return RequestTimes(requests)
+  }
+
   /// True if the client of an instance that was told to go still sent heartbeats, or was connected.
-  private func clientRuns(after result: OperationResult, at time: Instant) -> Bool {
+  private func clientRuns(after result: OperationResult, at time: Instant, _ requests: RequestTimes)
+    -> Bool
+  {
     guard result.heartbeats.isEmpty else {
       return result.heartbeats.contains { $0.last.at >= time }
     }
-    let signs =
-      [signsOfLife(after: result)] + result.operation.candidates.map { signsOfLife(of: $0, result) }
-    return signs.compactMap { $0?.connection }.contains { $0.until ?? .max >= time.milliseconds }
+    guard answersQuestions, let began = result.operation.span?.from.milliseconds else {
+      return false
+    }
+    let clients =
+      [(signsOfLife(after: result), subject(Finding.Subject(result.operation)))]
+      + result.operation.candidates.map { (signsOfLife(of: $0, result), subject(of: $0)) }
+    return clients.contains { signs, subject in
+      guard let connection = signs?.connection else { return false }
+      let ends = [connection.until, requests.next(about: subject, after: began)]
+      return ends.compactMap(\.self).allSatisfy { $0 >= time.milliseconds }
+    }
   }
 
   func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {

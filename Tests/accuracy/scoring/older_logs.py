@@ -69,6 +69,16 @@ def since_shows_what_goes_on(setup: Setup) -> None:
     require(delays["changes"] == 0, "sync counts a change that arrived hours ago")
 
 
+def since_shows_open_connections_only(setup: Setup) -> None:
+    nodes = sorted(setup.context.capture("production/2.5.1/healthy").glob("node*"))
+
+    def still_open(*options: str) -> list[Json]:
+        return [row for row in setup.json("heartbeats", *nodes, *options, status=0)["connections"] if row["stillOpen"]]
+
+    whole, recent = still_open(), still_open("--since", "5s")
+    require(bool(whole) and recent == whole, f"{len(recent)} connections are open with --since, {len(whole)} without")
+
+
 def since_shows_disagreement(setup: Setup) -> None:
     logs = setup.fixture("offline-record-expired")
     prolonged.repeat(logs, "07:20:44", "07:20:49", 1.5)
@@ -142,7 +152,8 @@ def status_fails_beside_a_closed_port(setup: Setup) -> None:
 
 
 CASES: tuple[Callable[[Setup], None], ...] = (
-    since_shows_what_goes_on, since_shows_disagreement, since_beyond_the_limit, lead_has_the_size_of_the_limit,
+    since_shows_what_goes_on, since_shows_open_connections_only, since_shows_disagreement,
+    since_beyond_the_limit, lead_has_the_size_of_the_limit,
     fetch_names_what_it_left, whole_fetch_gives_the_all_clear, late_follow_reports_the_task, follow_beyond_the_limit,
     status_fails_beside_a_closed_port,
 )
