@@ -45,8 +45,8 @@ FollowWords:
   logsVanished: {en: 'its log files are gone', zh: '其日志文件已消失'}
   logsLag: {en: 'its logs have stopped growing, although no peer misses it', zh: '其日志不再增长，但其他节点并未发现它失联'}
   taskUnknown:
-    en: 'the task {rule} was open at {time} and may still be: the lines that showed it are no longer read, and none shows its end; check it by hand'
-    zh: '待办事项 {rule} 在 {time} 尚未解决，现在可能仍然如此：此前作为依据的日志已不在读取范围内，也没有日志表明它已结束；请人工确认'
+    en: 'the task [{rule}] was open at {time} and may still be: the lines that showed it are no longer read, and none shows its end; check it by hand'
+    zh: '待办事项 [{rule}] 在 {time} 尚未解决，现在可能仍然如此：此前作为依据的日志已不在读取范围内，也没有日志表明它已结束；请人工确认'
   podGone: {en: 'the pod no longer exists', zh: '该 Pod 已不存在'}
   lostAdvice:
     en: 'Check that {address} can be reached. Until then, problems on this node can go unnoticed.'

@@ -32,7 +32,7 @@ package enum FollowWords {
   package static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
   package static var `logsVanished`: Bilingual { Bilingual("its log files are gone", "其日志文件已消失") }
   package static var `logsLag`: Bilingual { Bilingual("its logs have stopped growing, although no peer misses it", "其日志不再增长，但其他节点并未发现它失联") }
-  package static func `taskUnknown`(rule: some CustomStringConvertible, time: some CustomStringConvertible) -> Bilingual { Bilingual("the task \(rule) was open at \(time) and may still be: the lines that showed it are no longer read, and none shows its end; check it by hand", "待办事项 \(rule) 在 \(time) 尚未解决，现在可能仍然如此：此前作为依据的日志已不在读取范围内，也没有日志表明它已结束；请人工确认") }
+  package static func `taskUnknown`(rule: some CustomStringConvertible, time: some CustomStringConvertible) -> Bilingual { Bilingual("the task [\(rule)] was open at \(time) and may still be: the lines that showed it are no longer read, and none shows its end; check it by hand", "待办事项 [\(rule)] 在 \(time) 尚未解决，现在可能仍然如此：此前作为依据的日志已不在读取范围内，也没有日志表明它已结束；请人工确认") }
   package static var `podGone`: Bilingual { Bilingual("the pod no longer exists", "该 Pod 已不存在") }
   package static func `lostAdvice`(address: some CustomStringConvertible) -> Bilingual { Bilingual("Check that \(address) can be reached. Until then, problems on this node can go unnoticed.", "请检查能否访问 \(address)。在此之前，该节点上的问题可能不会被发现。") }
   package static var `memberLeft`: Bilingual { Bilingual("it is no longer a member of the cluster", "它已不再是集群成员") }

@@ -95,6 +95,8 @@ struct LateRecords: Sendable {
   }
 
   private(set) var byFile: [FileKey: FileStatistics] = [:]
+  /// The number of late events, including forgotten ones.
+  private(set) var count = 0
   private var newest: RecordRef?
 
   mutating func forget(before horizon: Instant) {
@@ -111,6 +113,7 @@ struct LateRecords: Sendable {
     count.last = max(count.last, event.at)
     count.latest = max(count.latest, now.milliseconds - event.at.milliseconds)
     byFile[key] = count
+    self.count += 1
   }
 }
 

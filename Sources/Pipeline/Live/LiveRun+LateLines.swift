@@ -15,6 +15,8 @@ struct RereadSchedule {
   static let gatheringMs: Int64 = 2_000
   /// How long reports wait for a reread, in ms; after that, an alarm matters more.
   static let maxHoldMs: Int64 = 5_000
+  /// The shortest time between two rereads in ms, which leaves time for reports if lines are late all the time.
+  static let minIntervalMs = 2 * maxHoldMs
   /// The bytes that may be read again per ms, which takes about a twentieth of a core.
   static let bytesPerMs: Int64 = 50_000
 }
@@ -36,6 +38,12 @@ extension LiveRun {
   ///
   /// Its peers would have missed it by then, and the rules do not yet take it for dead.
   private static let maxLagMs = 2 * Tolerance.regularPause
+
+  /// The numbers of all late records, and of those of the report's nodes.
+  typealias LateCounts = (all: Int, primary: Int)
+
+  /// Nil while the existing logs are read.
+  var lateCounts: LateCounts? { hasCaughtUp ? (lateCount, analyzer.late.count) : nil }
 
   /// Whether lines that have arrived are not yet analysed in their order.
   package var isOutdated: Bool { rereads.neededSince != nil }
@@ -121,15 +129,20 @@ extension LiveRun {
 
   /// Whether reports would be better after the reread that is about to begin.
   func awaitsReread(now: Int64) -> Bool {
-    rereads.neededSince.map { now - $0 <= RereadSchedule.maxHoldMs } ?? false
+    rereads.neededSince.map { max(now, rereads.notBefore) - $0 <= RereadSchedule.maxHoldMs }
+      ?? false
   }
 
   /// Takes the result of a poll, lengthens the wait if lines are often late, and returns whether to reread now.
-  mutating func needsReread(hasLateRecords: Bool, now: Int64) -> Bool {
+  mutating func needsReread(since former: LateCounts?, now: Int64) -> Bool {
     let wait = analyzer.timeline.wait
-    if hasLateRecords {
+    if let former, lateCount > former.all {
       recordLateRecords(now: now)
-      if hasNewLines { rereads.neededSince = rereads.neededSince ?? now }
+      hasLateLines = hasLateLines || hasNewLines
+      // No wait covers the logs of an application beside the servers, so they may be late for good.
+      if hasNewLines, analyzer.late.count > former.primary {
+        rereads.neededSince = rereads.neededSince ?? now
+      }
       if lateness.increaseIfNeeded(skew: analyzer.clockSkew, wait: wait) {
         (plan.wait, formerlyReached) = (lateness.wait, reached)
         return true
@@ -151,7 +164,7 @@ extension LiveRun {
   /// Restarts the analysis, and holds reports until it has again seen the lines that the last one rested on.
   mutating func reread(now: Int64) {
     let bytes = sources.reduce(0) { $0 + $1.run.bytes }
-    rereads.notBefore = now + bytes / RereadSchedule.bytesPerMs
+    rereads.notBefore = now + max(RereadSchedule.minIntervalMs, bytes / RereadSchedule.bytesPerMs)
     formerlyReached = max(formerlyReached, min(reached, analyzer.lastAt?.milliseconds ?? .min))
     let lateSince = lateSince
     restart()

@@ -153,7 +153,7 @@ extension LiveRun {
   package mutating func finish(now: Int64) -> Facts {
     if !isOver { plan.streams.poll(now: now, wall: lastPoll.wall) }
     // Logs that end early are judged as in a batch run.
-    if isOutdated || !lagging.isEmpty {
+    if isOutdated || hasLateLines || !lagging.isEmpty {
       lagging = [:]
       restart()
     }

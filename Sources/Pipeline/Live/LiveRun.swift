@@ -57,6 +57,8 @@ package struct LiveRun: ~Copyable {
   var lagging: [String: LaggingNode] = [:]
   /// Whether a log has grown since the initial content; until then, a late record is out of order in its file.
   private(set) var hasNewLines = false
+  /// Whether any of those lines was late.
+  var hasLateLines = false
   /// The time (UTC, ms) that the analysis had reached before it read the logs again.
   var formerlyReached = Int64.min
   /// The servers whose timestamps have jumped ahead, each with the monotonic time in ms at which they did.
@@ -155,11 +157,11 @@ package struct LiveRun: ~Copyable {
     // While the analysis is behind, the writers wait, which keeps the spool within its limit.
     if unread.isEmpty || wasHeld { streams.poll(now: now, wall: wall) }
     if streams.holdsAnalysis { return true }
-    let formerLateCount = hasCaughtUp ? lateCount : .max
+    let formerLateCounts = lateCounts
     let hasGrown = poll(
       PollTime(now: now, wall: wall), written: wasHeld || streams.hasUnread ? nil : written,
       isLast: false, isPressed: isPressed)
-    if needsReread(hasLateRecords: lateCount > formerLateCount, now: now) {
+    if needsReread(since: formerLateCounts, now: now) {
       reread(now: now)
       _ = poll(PollTime(now: now, wall: wall), isLast: false, isPressed: isPressed)
     }
