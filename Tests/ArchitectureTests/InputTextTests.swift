@@ -24,7 +24,8 @@ struct InputTextTests {
     let allowed = """
       /InputText. /Redactor. /AdviceFormatter. /FailedCallsWording. Documents/Messages/
       Diagnosis/Model/ Diagnosis/FromLogs/ Diagnosis/Lists/ Diagnosis/Answers/ Diagnosis/Sightings/ /NameFilter.
-      /HeartbeatsAfterOffline. Pipeline/ /LiveSession. /FollowLoop. /PreviousRun. /FleetReader. /ReviewCommands.
+      /HeartbeatsAfterOffline. Pipeline/ /LiveSession. /FollowLoop. /PreviousRun. /OpenTasks+State.
+      /FleetReader. /ReviewCommands.
       """
     #expect(try users(of: "unredacted", besides: allowed) == [])
   }
