@@ -15,6 +15,13 @@ extension FactsBuilder {
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       made.addBug(on: serverVersion(of: finding.mainNode))
       addRequest(to: &made, for: finding, problems)
+      // A filter must not change a suffix.
+      if let index = namesakes[made.id]?.firstIndex(where: { $0.interval == made.interval }),
+        let whole = namesakes[made.id]?.remove(at: index)
+      {
+        made.id = whole.id
+        return made
+      }
       // One record can give findings of one rule about different nodes.
       let count = seen[made.id, default: 0] + 1
       seen[made.id] = count

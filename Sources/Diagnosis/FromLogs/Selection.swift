@@ -8,8 +8,10 @@ package struct Selection {
   let until: Instant?
   private let only: Set<String>
   private let skip: Set<String>
-  /// The rules of the findings that are tasks, by their start in ms; a task goes on after its last line.
-  fileprivate var tasks: [Int64: [String]] = [:]
+  /// The rules of the findings that count after their last line, by their start in ms.
+  ///
+  /// Those are the tasks, and the findings of a selected incident that has no node problem to name it.
+  fileprivate var lasting: [Int64: [String]] = [:]
 
   package init(
     since: Instant? = nil, until: Instant? = nil, only: Set<String> = [], skip: Set<String> = []
@@ -35,8 +37,8 @@ package struct Selection {
   }
 
   func includes(_ finding: Finding) -> Bool {
-    let isTask = tasks[finding.began.milliseconds]?.contains(finding.rule.rawValue) == true
-    return includes(finding, lastingUntil: isTask ? .distantFuture : finding.ended)
+    let lasts = lasting[finding.began.milliseconds]?.contains(finding.rule.rawValue) == true
+    return includes(finding, lastingUntil: lasts ? .distantFuture : finding.ended)
   }
 
   func includes(_ finding: Finding, lastingUntil end: Instant) -> Bool {
@@ -73,17 +75,32 @@ extension FactsBuilder {
     _ assessment: LogAssessment, texts: some EvidenceLoader,
     selecting whole: Diagnosis
   ) -> Facts {
-    let selected = whole.occurrences.filter {
-      $0.overlaps(from: selection.since?.milliseconds, to: selection.until?.milliseconds)
+    let asked = Facts.Interval(
+      from: selection.since?.milliseconds, to: selection.until?.milliseconds)
+    // A consequence can come after the end of its incident.
+    let selected = whole.occurrences.filter { incident in
+      incident.overlaps(from: asked.from, to: asked.to)
+        || incident.findings.borrowed.contains {
+          $0.interval.from != nil && $0.interval.overlaps(asked)
+        }
     }
     let begun = selected.flatMap(\.nodeProblems).filter {
       selection.includes(beginning: Instant($0.start))
     }
     selectedCauses = Set(begun.map(\.id))
-    for case .finding(let finding) in whole.tasks.map(\.source) {
+    var lasting = selected.filter(\.nodeProblems.isEmpty).flatMap(\.findings)
+    for case .finding(let finding) in whole.tasks.map(\.source) { lasting.append(finding) }
+    for finding in lasting {
       if let from = finding.interval.from {
-        selection.tasks[from, default: []].append(finding.rule)
+        selection.lasting[from, default: []].append(finding.rule)
       }
+    }
+    let ids = whole.facts.findings.borrowed.map { (id: $0.id, interval: $0.interval) }
+    namesakes = Dictionary(grouping: ids) {
+      $0.id.split(separator: "-").prefix(2).joined(separator: "-")
+    }
+    .filter { $0.value.count > 1 }.mapValues {
+      $0.sorted { ($0.id.count, $0.id) < ($1.id.count, $1.id) }
     }
     var part = build(assessment, texts: texts)
     part.relate(to: whole)

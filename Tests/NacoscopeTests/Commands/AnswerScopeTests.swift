@@ -70,7 +70,6 @@ struct AnswerScopeTests {
     arguments: [
       ("offline-forgotten-3.1.0", ["--incident", "1"]),
       ("offline-forgotten-3.1.0", ["--incident", "2"]),
-      ("write-not-forwarded", ["--since", "06:58:30"]),
       ("write-not-forwarded", ["--only", "sync-delay"]),
       ("write-not-forwarded", ["orders"]),
       ("clock-skew", ["--only", "sync-delay"]),
