@@ -30,6 +30,8 @@ package final class FactsBuilder {
   package var mayBeOnlyOlder: (InputText, LogKind) -> Bool = { _, _ in false }
   /// The ids of the node problems whose incidents reach into the selected time.
   var selectedCauses: Set<String> = []
+  /// The ids of the operations of the selected incidents without a node problem, which give those their time.
+  var selectedRequests: Set<String> = []
   /// The findings of the whole facts that share the stem of their id, in the order of their suffixes.
   var namesakes: [String: [(id: String, interval: Facts.Interval)]] = [:]
   /// False if a log mixes the lines of several nodes.

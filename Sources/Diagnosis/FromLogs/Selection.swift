@@ -88,7 +88,9 @@ extension FactsBuilder {
       selection.includes(beginning: Instant($0.start))
     }
     selectedCauses = Set(begun.map(\.id))
-    var lasting = selected.filter(\.nodeProblems.isEmpty).flatMap(\.findings)
+    let uncaused = selected.filter(\.nodeProblems.isEmpty)
+    selectedRequests = Set(uncaused.flatMap(\.operations).map(\.id))
+    var lasting = uncaused.flatMap(\.findings)
     for case .finding(let finding) in whole.tasks.map(\.source) { lasting.append(finding) }
     for finding in lasting {
       if let from = finding.interval.from {
@@ -126,6 +128,7 @@ extension FactsBuilder {
       return span.to >= since || wrong.contains(result.operation.id)
         || result.deliveries.contains { span.to + $0.lackedMs >= since }
         || assessment.requests.findings(of: result).contains(where: selection.includes)
+        || !selectedRequests.isEmpty && selectedRequests.contains(id(of: result.operation))
         || clientRuns(after: result, at: since, requests)
     }
   }
