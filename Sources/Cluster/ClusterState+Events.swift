@@ -12,6 +12,10 @@ extension ClusterState {
     storage.resolveNamespace(&event)
     let node = event.node
     if event.kind == .namingStarting, nodes[node].impliesStart(event) { observeImpliedStart(event) }
+    lineProofs.record(&event)
+    if event.kind == .clientDisconnect, !nodes[node].hasCopy(event.client) {
+      pushLog.recordDisconnect(of: names.ip(event.client), on: node, at: event.at)
+    }
     nodes[node].observe(&event, isConnection: isOfConnection(event))
     // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
     if event.kind == .healthyListChanged {
@@ -19,6 +23,11 @@ extension ClusterState {
       if event.dropsMember, nodes[node].starting == nil { connectivity.recordDrop(at: event.at) }
     }
     if NodeState.mayBegin(event), nodes[node].begins(event) { restart(event) }
+    switch event.kind {
+    case .unhealthy, .autoDelete, .connectionsChecked, .raftStepDown:
+      logBreaks.recordCheck(event, self)
+    default: break
+    }
     switch event.kind {
     case .register:
       posts.append(event)
@@ -45,7 +54,8 @@ extension ClusterState {
         storage.recordPersistence(instance, names.isPersistent(event.client))
         marks.everHeld.insert(instance)
       }
-      let isNew = servicesByClient[node].add(event.client, event.service)
+      let isNew =
+        !clients.mayBeHeldUnseen(&event) && servicesByClient[node].add(event.client, event.service)
       recordRegistration(
         isNew || names.isConnection(event.client) ? .added : .updated, ofClient: &event)
       if isNew {
@@ -86,6 +96,7 @@ extension ClusterState {
       prior.learnFromDisconnect(&event, self)
       for service in servicesByClient[node].removeAll(event.client) {
         recordObservation(&event, .remove, service: service, marks: .byDisconnect)
+        lineProofs.expectPush(of: service, &event)
       }
     case .push: push(&event)
     case .pushScheduled where !event.service.isNone:

@@ -66,6 +66,28 @@ extension ClusterState {
     }
   }
 
+  /// Drops what a node is known to hold, because its naming-server.log has a hole; it is then like a log that begins late.
+  ///
+  /// A 1.x node needs none of that, since each of its lines has the whole list.
+  func forgetHoldings(of node: NodeID, at line: Citation) {
+    guard !nodes[node].isV1(at: now) else { return }
+    nodes[node].forgetConnections()
+    servicesByClient[node].clear()
+    var end = Event(written: now, node: node, log: line.log, kind: .none, evidence: line.ref)
+    for index in views.views.indices where views.views[index].node == node {
+      views.append(&end, .restart, view: index)
+    }
+  }
+
+  /// True if a host that got the node's last list of a service has not closed a connection to it since.
+  func hasSubscriber(of service: ServiceID, on node: NodeID) -> Bool {
+    // In 1.x mode, the lines about clients describe only a copy.
+    guard !nodes[node].isV1(at: now),
+      let listedAt = pushLog.lastList(toConnectedHostOf: service, on: node, names)
+    else { return false }
+    return coverage.shows(.namingServer, on: node, from: listedAt, to: now, proof: .start).isYes
+  }
+
   func recordObservation(
     _ event: inout Event, _ kind: ServiceObservation.Kind, service: ServiceID,
     marks: ServiceViews.ObservationFlags = []
@@ -79,7 +101,7 @@ extension ClusterState {
     // Only a complete list reveals instances registered before the logs begin.
     if views.isEmptied(slot),
       kind == .datumRemoved || views.lastDelivered(slot) >= 0
-        || nodes[event.node].isLoggedSinceStart(at: event.at)
+        || coverage.isLoggedSinceStart(event.node, at: event.at)
     {
       recent.emptied.append(.init(at: event.at, service: service))
     }
@@ -106,6 +128,7 @@ extension ClusterState {
     if !silentConnections.isIdle { silentConnections.recordSignOfLife(of: event.name) }
     let slot = views.slot(event.service, event.node)
     let lag = Event.pushLag(event.sinceRebuilt)
+    lineProofs.recordList(&event, after: views.summary(of: slot))
     pushLog.record(&event, builtAt: event.at - lag, size: event.listSize)
     let isNew = event.flags.contains(.forSubscriber)
     if partialLists.record(&event, at: event.at - lag, view: slot, self) { return }

@@ -26,8 +26,12 @@ extension ClusterState {
     operations.advance(to: now)
     writeIdentifier.identifyDueWrites(self)
     views.fold(at: now, operations: operations, names: names)
+    logBreaks.advance(self)
+    lineProofs.recordUnloggedCopies()
+    owedLines.advance(self)
     round &+= 1
     if round % Self.rounds == 0 {
+      lineProofs.recordSilentAccessLogs()
       registrations.heartbeats.poll(at: now, lastBeat: { heartbeats.lastBeat(of: $0, until: $1) })
     }
     for index in stride(from: round % Self.rounds, to: routines.count, by: Self.rounds) {

@@ -69,6 +69,7 @@ package final class ClusterState {
   var mutedLogs = MutedLogs()
   package let interruptions: Interruptions
   package let logBreaks: LogBreaks
+  let owedLines = OwedLines()
   /// False if the logs are the results of a search, whose silence shows nothing.
   package var hasRoutineLines = true
   /// Whether the logs are the results of a search, which may have kept routine lines and dropped warnings.
@@ -96,6 +97,7 @@ package final class ClusterState {
   package var services: Services { Services(cluster: self) }
   package var requests: Requests { Requests(cluster: self) }
   package var deliveries: Deliveries { Deliveries(cluster: self) }
+  var lineProofs: LineProofs { LineProofs(cluster: self) }
   var requestReader: RequestReader { RequestReader(cluster: self) }
 
   package init(nodeCount: Int, nodeNames: NodeAddressMap, names: SymbolTable = SymbolTable()) {

@@ -50,6 +50,9 @@ package final class PushLog {
   /// By node, then by service.
   private var all: [[Pushes?]] = []
   private var last = Pushes()
+  /// When a client of each host last left each node, and one of an unknown host.
+  private var disconnects: [NodeID: IDMap<NameID, Instant>] = [:]
+  private var hostlessDisconnects: [NodeID: Instant] = [:]
 
   private func pushes(of service: ServiceID, on node: NodeID) -> Pushes? {
     let (row, column) = (Int(node.rawValue), Int(service.rawValue))
@@ -94,6 +97,29 @@ package final class PushLog {
     pushes(of: service, on: node).map { $0.ended + $0.current.map { ($0.key, $0.value) } } ?? []
   }
 
+  func recordDisconnect(of host: NameID, on node: NodeID, at time: Instant) {
+    if host.isNone {
+      hostlessDisconnects[node] = time
+    } else {
+      disconnects[node, default: IDMap()][host] = time
+    }
+  }
+
+  /// The time of a node's last list of a service, if it went to a host from which no client has left since.
+  func lastList(toConnectedHostOf service: ServiceID, on node: NodeID, _ names: SymbolTable)
+    -> Instant?
+  {
+    guard let own = pushes(of: service, on: node) else { return nil }
+    let unnamed = hostlessDisconnects[node] ?? .distantPast
+    return own.current.first { host, period in
+      // A push that is under way can still succeed.
+      let left = max(disconnects[node]?[host] ?? unnamed, unnamed) + Tolerance.listRebuild
+      // Behind NAT, a disconnect names another host than the pushes do.
+      return period.to >= own.latest && left < period.to
+        && names.clients(at: host, limit: 1, where: { _ in true })?.isEmpty != true
+    }?.value.to
+  }
+
   /// A new process has no subscribers, which counts as a list that nobody got.
   func recordRestart(of node: NodeID, at time: Instant) {
     for case let own? in all.dropFirst(Int(node.rawValue)).first ?? [] where time > own.latest {
@@ -116,6 +142,10 @@ package final class PushLog {
   }
 
   func forget(before horizon: Instant) {
+    for (node, hosts) in disconnects {
+      for host in hosts.keys(where: { $1 < horizon }) { disconnects[node]?[host] = nil }
+      hostlessDisconnects[node] = max(hostlessDisconnects[node] ?? horizon, horizon)
+    }
     for case let own? in all.joined() {
       own.rounds.removeFirst(max(0, own.rounds.partitioningIndex { $0.at >= horizon } - 1))
       own.emptyPeriods.removeAll { $0.upperBound < horizon }

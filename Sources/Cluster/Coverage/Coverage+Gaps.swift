@@ -14,6 +14,13 @@ package struct LogGap: Sendable {
   package let log: LogKind?
   package let period: Range<Instant>
   package let reason: Reason
+  /// If other lines prove the gap: the times of the first and the last of them.
+  var proofs: ClosedRange<Instant>?
+
+  package var isProved: Bool { proofs != nil }
+
+  /// The part of the period in which lines are known to be missing; the log may have been quiet in the rest.
+  fileprivate var core: ClosedRange<Instant> { proofs ?? period.lowerBound...period.upperBound }
 }
 
 // The record of what was read: a log has the whole period of the input, except for its gaps.
@@ -24,29 +31,61 @@ extension Coverage {
     let muted = mutedPeriods(on: node).map {
       LogGap(log: $0.log ?? .namingServer, from: $0.from, to: $0.until ?? .distantFuture, .muted)
     }
-    let sleeps = cluster.logBreaks.sleeps.filter {
-      cluster.history(of: node).isRunning(at: $0.lowerBound)
-    }.map { LogGap(log: nil, period: $0, reason: .noLines) }
+    let silences = unexplainedSleeps(of: node).map(LogGap.init(sleep:))
     // Without a log that is written steadily, all logs of a node can be silent.
     let isSteady = hasRegularLines(on: node) || isRegular(.access, on: node)
-    let losses = cluster.interruptions.gaps(on: node).filter { $0.log != nil || isSteady }
+    // The silence that a node shares with all others is judged as a sleep.
+    let losses = cluster.interruptions.gaps(on: node).filter { gap in
+      gap.log != nil
+        || isSteady && !cluster.logBreaks.sleeps.contains { LogGap(sleep: $0).includes(gap) }
+    }
+    let proved =
+      (losses.filter(\.isProved) + cluster.owedLines.emptyLogs(on: node, in: period))
+      .filter { !isAtEdge($0, of: period, on: node) }
+    // Lines are dropped at the edge of a hole, too.
+    let others = losses.filter { loss in
+      !loss.isProved
+        && !(loss.reason == .droppedLines
+          && proved.contains { $0.log == loss.log && $0.period.overlaps(loss.period) })
+    }
     let all =
-      missingEnds(of: node, in: period) + losses + muted + sleeps
+      missingEnds(of: node, in: period) + silences + others + muted
+      + proved
       + missingEnds(ofAccessLogOn: node, in: period) + missingEnds(ofNamingLogOn: node, in: period)
     return all.reduce(into: [LogGap]()) { kept, gap in
-      let part = LogGap(log: gap.log, period: gap.period.clamped(to: period), reason: gap.reason)
+      let part = LogGap(
+        log: gap.log, period: gap.period.clamped(to: period), reason: gap.reason, proofs: gap.proofs
+      )
       if !part.period.isEmpty, !kept.contains(where: { $0.includes(part) }) { kept.append(part) }
     }.sorted(on: \.period.lowerBound, by: <)
   }
 
-  /// True if a rotated file of the log is missing at some time from `from` to `to`.
-  package func lacksFile(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Bool {
-    cluster.interruptions.lacksFile(of: log, on: node, from: from, to: to)
+  /// The times in which no server logged anything, and no stop, start or logged pause shows that this one was off.
+  package func unexplainedSleeps(of node: NodeID) -> [Range<Instant>] {
+    guard !cluster.logBreaks.sleeps.isEmpty else { return [] }
+    // A node whose logs cannot show a start shares the fate of those whose logs do.
+    let showsStarts = { (one: NodeID) in Self.startLogs.contains { has($0, on: one) } }
+    let witnesses = showsStarts(node) ? [node] : servers.filter(showsStarts)
+    let open = cluster.logBreaks.sleeps.filter { sleep in
+      let wasOff = !witnesses.isEmpty && witnesses.allSatisfy { nodes[$0].wasOff(during: sleep) }
+      return !wasOff && !cluster.logBreaks.isLoggedPause(sleep)
+        && !isDisconnected(node, at: sleep.lowerBound)
+    }
+    guard !open.isEmpty else { return [] }
+    let collections = cluster.garbageCollections.byNode[node] ?? []
+    return open.filter { sleep in
+      !collections.contains {
+        $0.from <= sleep.lowerBound + Tolerance.regularPause
+          && $0.until >= sleep.upperBound - Tolerance.regularPause
+      }
+    }
   }
 
-  /// True if any server lacks a rotated file of naming-server.log, without which a provider's own changes are unknown.
-  package func lacksNamingFile(from: Instant, to: Instant) -> Bool {
-    servers.contains { lacksFile(of: .namingServer, on: $0, from: from, to: to) }
+  /// True if a log lacks only the first or the last seconds of the input; files are not all copied at the same moment.
+  private func isAtEdge(_ gap: LogGap, of period: Range<Instant>, on node: NodeID) -> Bool {
+    let (first, last) = (firstLine(of: node), nodes[node].lastSeen ?? period.upperBound)
+    return gap.period.lowerBound <= first && gap.core.upperBound < first + Tolerance.deadNode
+      || gap.period.upperBound >= last && gap.core.lowerBound > last - Tolerance.deadNode
   }
 
   /// The times before the node's first line and after its last, unless it was not running or no member then.
@@ -131,6 +170,8 @@ extension Coverage {
 }
 
 extension LogGap {
+  fileprivate init(sleep: Range<Instant>) { self.init(log: nil, period: sleep, reason: .noLines) }
+
   init(log: LogKind?, from: Instant, to: Instant, _ reason: Reason = .noLines) {
     self.init(log: log, period: from..<max(from, to), reason: reason)
   }
@@ -138,7 +179,8 @@ extension LogGap {
   /// True if the other gap is the same or a part of this one, found in another way.
   fileprivate func includes(_ other: LogGap) -> Bool {
     guard log == nil || log == other.log, other.reason == .noLines else { return false }
-    return period.lowerBound - Tolerance.regularPause <= other.period.lowerBound
-      && other.period.upperBound <= period.upperBound + Tolerance.regularPause
+    return period.lowerBound - Tolerance.regularPause <= other.core.lowerBound
+      && other.core.upperBound <= period.upperBound + Tolerance.regularPause
+      || isProved && log == other.log && period.overlaps(other.period)
   }
 }

@@ -73,21 +73,35 @@ extension Coverage {
     return shows(log, on: node, at: earliest, proof: .end).isComplete
   }
 
+  /// True if the logs cover the process running at `moment` from its start.
+  ///
+  /// Anything that they do not mention is then absent from the node.
+  package func isLoggedSinceStart(_ node: NodeID, at moment: Instant) -> Bool {
+    let start = nodes[node].processStart
+    return start > .distantPast && start <= moment
+      && !cluster.interruptions.holes(in: .namingServer, on: node).contains {
+        $0.lowerBound <= moment && $0.upperBound > start
+      }
+  }
+
+  /// True if the node's access log gets the reports that 1.x members send each other over HTTP.
+  func logsPeerReports(on node: NodeID) -> Bool {
+    nodes[node].hasPeerReports && !nodes[node].hasV2Core
+  }
+
   /// True if naming-server.log has every registration that the process running at `moment` has received.
   package func showsAllRegistrations(on node: NodeID, at moment: Instant) -> Bool {
     let state = cluster.nodes[node]
-    guard state.isLoggedSinceStart(at: moment) else { return false }
+    guard isLoggedSinceStart(node, at: moment) else { return false }
     let up = state.processStart + Tolerance.longestStart
     return shows(.namingServer, on: node, from: up, to: moment, proof: .start).isComplete
   }
 
   /// True if naming-server.log has the 1.x datums up to `moment`.
   ///
-  /// They come just before the lists in naming-event.log, and have more detail. Those lists cannot fill in for a
-  /// missing file, because the next datum is compared with the last one before it.
+  /// They come just before the lists in naming-event.log, and have more detail.
   package func showsDatums(on node: NodeID, at moment: Instant) -> Bool {
     shows(.namingServer, on: node, at: moment - Tolerance.logPause, proof: .end).isComplete
-      || lacksFile(of: .namingServer, on: node, from: moment - Tolerance.logPause, to: moment)
   }
 
   /// True if the logs would show running clients registering again between the node's last start and `end`.
@@ -120,6 +134,12 @@ extension Coverage {
     has(log, on: node) ? nodes[node].extent(of: log).first : .distantFuture
   }
 
+  /// The time of the first line of a log after its last hole; the distant future if there is none.
+  package func lastBegin(of log: LogKind, on node: NodeID) -> Instant {
+    cluster.interruptions.holes(in: log, on: node).map(\.upperBound).reduce(
+      begin(of: log, on: node), max)
+  }
+
   /// The time of the last line of a log; the distant past if there is none.
   func end(of log: LogKind, on node: NodeID) -> Instant { nodes[node].extent(of: log).last }
 
@@ -135,6 +155,12 @@ extension Coverage {
         !cluster.membership.wasMember(node, at: moment)
           || shows(.access, on: node, at: moment, proof: .start).isComplete
       }
+  }
+
+  /// The first time from `moment` on at which the access log of some server lacks lines.
+  func firstLostRequests(from moment: Instant) -> Instant? {
+    servers.flatMap { cluster.interruptions.losses(in: .access, on: $0) }
+      .filter { $0.upperBound > moment }.map { max($0.lowerBound, moment) }.min()
   }
 
   /// True if the access log of every server was read, whatever time it covers.

@@ -12,6 +12,8 @@ package final class Interruptions {
     /// The distant future while it lasts.
     var until: Instant
     var missingFile: String?
+    /// For a hole that other lines prove, the times of the first and the last of them.
+    var proofs: ClosedRange<Instant>?
   }
 
   /// The periods that are kept per node and kind.
@@ -33,10 +35,12 @@ package final class Interruptions {
   ///
   /// A second call moves the end.
   package func recordHole(
-    in log: LogKind?, on node: NodeID, from: Instant, until: Instant?, missingFile: String? = nil
+    in log: LogKind?, on node: NodeID, from: Instant, until: Instant?, missingFile: String? = nil,
+    proofs: ClosedRange<Instant>? = nil
   ) {
     let hole = Period(
-      log: log, reason: .hole, from: from, until: until ?? .distantFuture, missingFile: missingFile)
+      log: log, reason: .hole, from: from, until: until ?? .distantFuture, missingFile: missingFile,
+      proofs: proofs)
     losses[node].removeAll { $0.reason == .hole && $0.log == log && $0.from == from }
     append(hole, on: node)
   }
@@ -96,19 +100,35 @@ package final class Interruptions {
     losses[node].filter { $0.log ?? log == log }.map { $0.from..<max($0.from, $0.until) }
   }
 
+  /// The periods for which one log has no line at all, while the node's other logs go on.
+  func holes(in log: LogKind, on node: NodeID) -> [Range<Instant>] {
+    guard !isEmpty, node < losses.endIndex else { return [] }
+    return losses[node].filter { $0.log == log && $0.reason == .hole }.map {
+      $0.from..<max($0.from, $0.until)
+    }
+  }
+
+  /// True if one log lacks lines at some time in a period, while the node's other logs go on.
+  func hasProvedLoss(in log: LogKind, on node: NodeID, during period: Range<Instant>) -> Bool {
+    losses[node].contains {
+      $0.log == log && $0.from < period.upperBound && period.lowerBound < $0.until
+    }
+  }
+
   /// The periods for which any log of a server lacks lines, those of missing files first.
   func gaps(on node: NodeID) -> [LogGap] {
     losses[node].sorted(on: { $0.missingFile == nil ? 1 : 0 }, by: <).map { loss in
       let reason: LogGap.Reason = loss.reason == .droppedLines ? .droppedLines : .noLines
       return LogGap(
-        log: loss.log, from: loss.from, to: loss.until,
-        loss.missingFile.map(LogGap.Reason.missingFile) ?? reason)
+        log: loss.log, period: loss.from..<max(loss.from, loss.until),
+        reason: loss.missingFile.map(LogGap.Reason.missingFile) ?? reason, proofs: loss.proofs)
     }
   }
 
-  func lacksFile(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Bool {
+  /// True if a time lies in a rotated file that is missing, so that its hole needs no other proof.
+  package func isInMissingFile(_ time: Instant, of log: LogKind, on node: NodeID) -> Bool {
     losses[node].contains {
-      $0.missingFile != nil && $0.log == log && $0.from < to && from < $0.until
+      $0.missingFile != nil && $0.log == log && $0.from <= time && time < $0.until
     }
   }
 

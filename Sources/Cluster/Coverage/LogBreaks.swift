@@ -10,16 +10,21 @@ package final class LogBreaks {
   private var lastRhythmicLine = Instant.distantPast
   /// The logs that timers or heartbeats fill.
   private static let rhythmicLogs = Coverage.connectionCheckLogs + [.config, .remote, .access]
-  /// The time of the last line of each node's naming-server.log, indexed by node id.
-  private var lastNamingLines: NodeTable<Instant>
+  /// The starts of the sleeps that a server has logged as a pause.
+  private var loggedPauses: Set<Instant> = []
+  /// The first line of each node's access log in the latest second that has one.
+  private(set) var lastAccessLines: NodeTable<Citation?>
   /// For the logs that lack files: those whose time has not come yet.
   private var missingFiles: [SourceID: ArraySlice<MissingFile>] = [:]
+
+  /// The lines that begin the last second of naming-server.log before a missing file.
+  private var beforeMissingFile: [NodeID: Citation] = [:]
 
   /// A rotated file's name, and the timestamps of the lines before and after it, as written.
   package typealias MissingFile = (name: String, after: Int64, before: Int64)
 
   init(nodeCount: Int) {
-    lastNamingLines = NodeTable(repeating: .distantFuture, nodeCount: nodeCount)
+    lastAccessLines = NodeTable(repeating: nil, nodeCount: nodeCount)
   }
 
   /// Declares the files that are missing between those of a log, oldest first.
@@ -33,10 +38,47 @@ package final class LogBreaks {
     recordSleep(before: event.at, cluster)
     if Self.rhythmicLogs.contains(event.log) { lastRhythmicLine = event.at }
     if !missingFiles.isEmpty { recordMissingFile(after: event, cluster) }
-    guard let hole = missingDays(before: event, cluster) else { return }
-    cluster.interruptions.recordHole(
-      in: event.log, on: event.node, from: hole.lowerBound, until: hole.upperBound)
+    if event.log == .access { lastAccessLines[event.node] = Citation(event) }
+    cluster.owedLines.record(event, cluster)
   }
+
+  package func hasJustWoken(at time: Instant) -> Bool {
+    sleeps.last.map { time - $0.upperBound <= Self.pauseNoticeMs } ?? false
+  }
+
+  /// Records a line in which a server says that it has just stood still.
+  ///
+  /// The task that notices it runs only now and then, so the line covers all sleeps since its last run.
+  package func recordPause(loggedAt time: Instant) {
+    var (awakeMs, next): (Int64, Instant) = (0, time)
+    for sleep in sleeps.reversed() {
+      awakeMs += next - sleep.upperBound
+      guard awakeMs <= Self.pauseNoticeMs else { return }
+      loggedPauses.insert(sleep.lowerBound)
+      next = sleep.lowerBound
+    }
+  }
+
+  /// Records a line that shows a pause if it directly follows a sleep: the server's own checks have found the time gone.
+  func recordCheck(_ event: Event, _ cluster: ClusterState) {
+    guard let sleep = sleeps.last, event.at - sleep.upperBound <= Tolerance.regularPause else {
+      return
+    }
+    let isOverdue =
+      switch event.kind {
+      case .connectionsChecked: event.silentClientCount > 0
+      case .raftStepDown: true
+      default:
+        cluster.clocks.silence(event) ?? 0
+          > max(sleep.upperBound - sleep.lowerBound, Tolerance.beatExpiry)
+      }
+    if isOverdue { loggedPauses.insert(sleep.lowerBound) }
+  }
+
+  /// HikariCP checks the clock every 30 s.
+  private static let pauseNoticeMs = OwnDuration.seconds(30) + Tolerance.regularPause
+
+  func isLoggedPause(_ sleep: Range<Instant>) -> Bool { loggedPauses.contains(sleep.lowerBound) }
 
   private func recordSleep(before time: Instant, _ cluster: ClusterState) {
     defer { lastLine = time }
@@ -53,8 +95,11 @@ package final class LogBreaks {
     guard lastLine - lastRhythmicLine <= Tolerance.deadNode else { return }
     // Without a timer, the clients may just have left; a running server logs their expiry within a minute.
     let wasSteady = lastLine - steadySince >= IdlePeriods.minDurationMs
+    let hasTimer = cluster.servers.contains {
+      cluster.coverage.hasRegularLines(on: $0) || cluster.coverage.logsPeerReports(on: $0)
+    }
     let isSleep =
-      cluster.servers.contains(where: cluster.coverage.hasRegularLines)
+      hasTimer
       ? time - lastLine > Tolerance.deadNode
       : wasSteady && time - lastLine > IdlePeriods.minDurationMs
     // More lines may have followed within the second of the last.
@@ -71,26 +116,21 @@ package final class LogBreaks {
       cluster.interruptions.recordHole(
         in: event.log, on: event.node, from: event.at + (file.after - written) + 1,
         until: event.at + (file.before - written), missingFile: file.name)
+      if event.log == .namingServer { beforeMissingFile[event.node] = Citation(event) }
     }
   }
 
-  /// The local days without a line of naming-server.log.
-  ///
-  /// Each has a file of its own, so a quiet day looks like one that was not copied.
-  private func missingDays(before event: Event, _ cluster: ClusterState) -> Range<Instant>? {
-    guard event.log == .namingServer else { return nil }
-    let previous = lastNamingLines[event.node]
-    lastNamingLines[event.node] = event.at
-    guard event.at - CivilCalendar.day > previous else { return nil }
-    func midnight(before time: Instant) -> Instant {
-      time - (time.milliseconds + cluster.clocks.ahead(event.node)) % CivilCalendar.day
+  /// Ends what a node is known to hold, once its last lines before a missing file have been applied.
+  func advance(_ cluster: ClusterState) {
+    for (node, line) in beforeMissingFile where cluster.now - line.at > Tolerance.sameRequest {
+      beforeMissingFile[node] = nil
+      cluster.forgetHoldings(of: node, at: line)
     }
-    let (first, last) = (midnight(before: previous) + CivilCalendar.day, midnight(before: event.at))
-    return first < last ? first..<last : nil
   }
 
   func forget(before horizon: Instant) {
     // The last sleep before the horizon still ends what older lines showed.
     sleeps.removeFirst(max(0, sleeps.partitioningIndex { $0.upperBound >= horizon } - 1))
+    loggedPauses.formIntersection(sleeps.map(\.lowerBound))
   }
 }

@@ -205,7 +205,8 @@ private struct DeliveryReader {
       return left
     }
     // A list that ends a doubt about its sizes may show a much older state.
-    let isVague = change.kind != .removal && wait.doubt?.isRegistered == true
+    let isVague =
+      change.kind != .removal && wait.doubt?.isRegistered == true || wait.doubt?.isUnread == true
     guard let (dating, basis) = dating(from: index), isPrompt || !(dating.mayBeOlder || isVague)
     else {
       return (wait.lack?.until).happened(after: due)
@@ -296,7 +297,6 @@ private struct DeliveryReader {
     }
     if end != .missing, isAfterNextChange(lackedUntil) { delivery.end = .replaced }
     let until = min(lackedUntil, cluster.closing)
-    if !isV1, mayListUnloggedInstances { return Delivery(node, .unknown, .noLog) }
     (delivery.from, delivery.downMs) = (until, wait.downMs.before)
     delivery.delayLow = until - change.made.upperBound - delivery.downMs
     delivery.isPresumed = step.isPresumedBehind
@@ -317,7 +317,7 @@ private struct DeliveryReader {
       if !step.evidence.isEmpty, change.kind != .online {
         return Delivery(node, .needless, .already)
       }
-      let isWhole = cluster.nodes[node].isLoggedSinceStart(at: change.made.lowerBound)
+      let isWhole = cluster.coverage.isLoggedSinceStart(node, at: change.made.lowerBound)
       return isWhole && knowsService
         ? Delivery(node, .needless, .absent) : Delivery(node, .unknown, unseen)
     }
@@ -363,13 +363,6 @@ private struct DeliveryReader {
         history.raftOutage(
           in: $0, from: change.made.lowerBound, within: Tolerance.raftNotice, asOf: observed)
       }
-  }
-
-  /// True if the registrations in a missing file can explain the size of a list, and no outage does.
-  private var mayListUnloggedInstances: Bool {
-    let start = cluster.nodes[node].processStart
-    return cluster.coverage.lacksFile(of: .namingServer, on: node, from: start, to: due)
-      && outage == nil
   }
 }
 

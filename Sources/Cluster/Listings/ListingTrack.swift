@@ -45,6 +45,9 @@ package struct ListingStep: Sendable {
     }
   }
 
+  /// True if the state is unknown because lines are missing.
+  var isUnread: Bool { reason == .logHole || reason == .logsMissing }
+
   /// Replaces the state with one that the node's lines do not show.
   package mutating func assume(
     _ state: ListingState, because reason: ListingReason? = nil, since: Instant? = nil

@@ -152,8 +152,11 @@ package struct NodeHistory {
         problem.kind == .down ? .down : problem.kind == .silent ? .logsEnd : .paused
       add(reason, from: problem.began, to: end(of: problem))
     }
+    let unexplained = cluster.coverage.unexplainedSleeps(of: node)
     for sleep in cluster.logBreaks.sleeps where !restarts.contains(where: sleep.overlaps) {
-      add(.slept, from: sleep.lowerBound, to: sleep.upperBound)
+      add(
+        unexplained.contains(sleep) ? .logsMissing : .slept, from: sleep.lowerBound,
+        to: sleep.upperBound)
     }
     if let start = state.starting?.at { add(.down, from: start) }
     if let seen = state.lastSeen, seen < moment - Tolerance.deadNode {

@@ -102,12 +102,18 @@ package final class NodeState {
   private(set) var lastDisconnect = Instant.distantPast
   package private(set) var launches = ApplicationStarts()
   package private(set) var hasPushes = false
+  /// True if the node has received the copy of a gRPC connection.
+  private(set) var hasClientSyncs = false
+  /// True if the access log has a report of another member.
+  private(set) var hasPeerReports = false
   /// True if a subscriber answered a push over UDP.
   package private(set) var hasPushAnswers = false
 
   /// The clients connected directly to this node, recognised by a `connect` line with no sync from a peer before it.
   private var native = IDSet<ClientID>()
   private var synced = IDSet<ClientID>()
+  /// The clients for which the latest process has logged `connect`, and no disconnect.
+  private(set) var connected = IDSet<ClientID>()
 
   /// Very recent connections, which may still turn out to be copies from a peer.
   ///
@@ -129,6 +135,10 @@ package final class NodeState {
   /// Whether the node logged a connection of `client`, and no copy of it from a peer.
   @inline(__always)
   func hasUncopied(_ client: ClientID) -> Bool { native.contains(client) }
+
+  /// Whether the node got `client` from a peer.
+  @inline(__always)
+  func hasCopy(_ client: ClientID) -> Bool { synced.contains(client) }
 
   private func isNew(_ client: ClientID, at moment: Instant) -> Bool {
     newest.contains { $0.client == client && moment - $0.at <= NodeState.maxCopyGapMs }
@@ -173,6 +183,7 @@ package final class NodeState {
     if isNew {
       (firstOfProcess, silenceBeforeProcess) = (event.at, silence(beforeStart: event))
       processStarts.append(event.at)
+      connected = IDSet()
     }
     if event.kind == .version { versionLoggedAt = event.at }
     processStart = max(processStart, event.at)
@@ -266,12 +277,21 @@ package final class NodeState {
       || (event.kind == .version && event.peer.isNone)
   }
 
-  /// True if the logs cover the process running at `moment` from its start.
-  ///
-  /// Anything that they do not mention is then absent from the node.
-  package func isLoggedSinceStart(at moment: Instant) -> Bool {
-    processStart > .distantPast && processStart <= moment
+  /// True if a stop before a silence, or a start after it, shows that the node did not run.
+  func wasOff(during silence: Range<Instant>) -> Bool {
+    let (from, until) = (silence.lowerBound, silence.upperBound)
+    if downtimes.contains(where: { $0.lowerBound <= from && until <= $0.upperBound }) {
+      return true
+    }
+    let nextStart = processStarts.first { $0 >= from }
+    if nextStart.happened(by: until + Tolerance.oneStart) { return true }
+    guard let stop = stopping.last(where: { $0.at <= from }) else { return false }
+    return !started.contains { stop.at < $0.at && $0.at <= from }
+      && (lastStop != nil || nextStart != nil)
   }
+
+  /// Forgets the connections, after lines about them were lost.
+  func forgetConnections() { (native, synced) = (IDSet(), IDSet()) }
 
   func observe(_ event: inout Event, isConnection: Bool) {
     if firstSeen == nil { firstSeen = event.at }
@@ -291,8 +311,11 @@ package final class NodeState {
     if let starting, let line = end(ofStart: starting, shownBy: event) {
       comeUp(line, isSaid: false)
     }
+    if event.kind == .clientConnect { connected.insert(event.client) }
+    if event.kind == .clientDisconnect { connected.remove(event.client) }
     switch event.kind {
     case .clientAdd where isConnection:
+      hasClientSyncs = true
       // Starting peers send back the data that they received.
       guard !native.contains(event.client) || isNew(event.client, at: event.at) else {
         sentBack = (event.client, event.at)
@@ -373,6 +396,8 @@ package final class NodeState {
       isBeingUpgraded = datumSince.map { event.at - $0 > Self.upgradeCopyMs } ?? false
     case .push:
       hasPushes = true
+    case .peerRequest where [.clusterReport, .checksumPut].contains(event.peerRequest):
+      hasPeerReports = true
     case .pushAnswered: hasPushAnswers = true
     default: break
     }

@@ -19,12 +19,7 @@ package struct Clients: ClusterPart {
 
   /// Whether a node removed a service of its own client because a peer's older copy of that client lacks it.
   package func isOverwritten(_ removal: Event) -> Bool {
-    let state = nodes[removal.node]
-    // A missing file can have the end of the client's connection.
-    return state.isOverwritten(removal.client, at: removal.at)
-      && ![LogKind.namingServer, .namingDistro, .remoteDigest].contains {
-        coverage.lacksFile(of: $0, on: removal.node, from: state.processStart, to: removal.at)
-      }
+    nodes[removal.node].isOverwritten(removal.client, at: removal.at)
   }
 
   /// Whether `client` publishes `service` now, as the lines of `node` say.
@@ -112,6 +107,28 @@ package struct Clients: ClusterPart {
   func removesNothing(_ event: inout Event) -> Bool {
     !publishes(event.client, event.service, on: event.node)
       && nodes[event.node].knowsClient(event.client) && !predatesLogs(event.client)
+      && !mayBeHeldUnseen(&event)
+  }
+
+  /// True for the stand-in of an instance that may have left in a period; only its own node would have named its service.
+  package func mayHaveLeftUnseen(_ client: ClientID, from: Instant, to: Instant) -> Bool {
+    names.isStandIn(client)
+      && servers.contains {
+        cluster.interruptions.hasProvedLoss(in: .namingServer, on: $0, during: from..<max(from, to))
+      }
+  }
+
+  /// True if a line about a client may concern an instance that the node has held since a hole in its log.
+  func mayBeHeldUnseen(_ change: inout Event) -> Bool {
+    guard let hole = cluster.interruptions.holes(in: .namingServer, on: change.node).last,
+      hole.upperBound > registrations.restarts[change.node]?.last ?? .distantPast
+    else { return false }
+    let lines = registrations.lines(of: .init(change.client, names), on: servers, until: change.at)
+      .filter { $0.service == change.service || $0.service.isNone }
+    return lines.last { $0.at < hole.upperBound }?.kind.isDeparture == false
+      && !lines.contains {
+        $0.at >= hole.upperBound && $0.node == change.node && $0.kind.isDeparture
+      }
   }
 
   /// The fewest connections from one host that cannot be one provider and its earlier connection.

@@ -21,6 +21,14 @@ package struct Heartbeats: ClusterPart {
     return slowest.map { ($0, $0.written - skew) }
   }
 
+  /// The heartbeats that `node` answered in a period.
+  func beats(on node: NodeID, since from: Instant, until to: Instant) -> [Heartbeat] {
+    let skew = clocks.ahead(node)
+    return cluster.routines.filter { $0.node == node }.flatMap {
+      $0.beats(from: from + skew, to: to + skew)
+    }
+  }
+
   /// Calls `body` for each heartbeat of `instance` in a period, with its node and its time on the reference clock.
   ///
   /// With `onlyLast`, each access log contributes only its last such heartbeat.

@@ -107,14 +107,19 @@ package struct Knowledge {
       Break(kind: logShowsStart($0, on: node) ? .start : .unseenStart, period: $0)
     }
     all += sleeps.ranges.map { Break(kind: .sleep, period: $0) }
-    all += cluster.interruptions.losses(in: .namingServer, on: node).map {
+    all += cluster.coverage.unexplainedSleeps(of: node).map { Break(kind: .gap, period: $0) }
+    let begin = cluster.coverage.begin(of: .namingServer, on: node)
+    // Before its first line, only the lists of 1.x need to be doubted: nothing else names an instance.
+    let losses = cluster.interruptions.losses(in: .namingServer, on: node).filter {
+      $0.upperBound != begin || cluster.nodes[node].hasDatum
+    }
+    all += losses.map {
       Break(kind: isCoveredByPeer($0, besides: node) ? .watchedGap : .gap, period: $0)
     }
     all += cluster.oldStores.periods
       .filter { $0.node == node && !cluster.nodes[node].isV1(at: $0.first.at) && $0.end == nil }
       .map { Break(kind: .oldMode, period: $0.first.at..<Instant.distantFuture) }
     if cluster.coverage.has(.namingServer, on: node) {
-      let begin = cluster.coverage.begin(of: .namingServer, on: node)
       all.append(Break(kind: .beforeLog, period: .distantPast..<begin))
       if let start = history.firstStart, logShowsStart(start, on: node) {
         all.append(Break(kind: .start, period: begin..<max(begin, start.upperBound)))
@@ -156,6 +161,11 @@ package struct Knowledge {
     let hasLines = coverage.shows(
       .namingServer, on: node, from: downtime.upperBound, to: downtime.upperBound, proof: .start)
     guard hasLines.isComplete, Self.reaches(downtime, log.last) else { return false }
+    let loading =
+      max(downtime.lowerBound, downtime.upperBound - Tolerance.longestStart)..<downtime.upperBound
+    if cluster.interruptions.hasProvedLoss(in: .namingServer, on: node, during: loading) {
+      return false
+    }
     if state.namingStart.firstInitialisation == log.first, downtime.contains(log.first) {
       return true
     }
@@ -247,7 +257,7 @@ package struct Knowledge {
       while let next = remaining.first, next.period.lowerBound <= time {
         remaining.removeFirst()
         latest = max(latest, next.period.lowerBound)
-        if next.losesLines, !(lastLoss?.period.upperBound).happened(since: next.period.upperBound) {
+        if next.losesLines, !(lastLoss?.period.upperBound).happened(after: next.period.upperBound) {
           lastLoss = next
         }
         if next.kind == .watchedGap, peersAgree(with: steps.last, throughout: next.period, lines) {
@@ -265,6 +275,14 @@ package struct Knowledge {
       // A mark in naming-event.log is lifted by a line of naming-server.log, which may be lost.
       let isLoneMark = line.kind.isOfHealth && (loss != nil || !hasChanges)
       if !isDatum, isLoneMark || loss == .oldMode { continue }
+      // The lists that fill in for lost datums do not show whether an instance is offline.
+      if isDatum, loss == .gap || loss == .watchedGap, !line.kind.isDeparture,
+        line.citation.log != .namingServer || !line.isOwn
+      {
+        latest = max(latest, line.at)
+        steps.set(.init(state: .unknown, doubt: .logsMissing), from: latest)
+        continue
+      }
       if steps.last.isRefuted(by: line) {
         steps.set(.init(state: .unknown), from: latest)
       }
@@ -290,10 +308,14 @@ package struct Knowledge {
   private func peersAgree(
     with holding: ProviderLife.Holding, throughout period: Range<Instant>, _ lines: [Line]
   ) -> Bool {
+    // Peers log a change of the node itself a sync later.
     let last = lines.last {
-      $0.at < period.upperBound && ($0.kind == .added || $0.kind.isDeparture)
+      $0.at < period.upperBound + Tolerance.usualSync && ($0.kind == .added || $0.kind.isDeparture)
     }
-    guard let last else { return true }
+    let isSwitched = lines.contains {
+      period.contains($0.at) && [.enabled, .disabled].contains($0.kind)
+    }
+    guard let last, !isSwitched else { return !isSwitched }
     return last.at < period.lowerBound && holding.state == (last.kind == .added ? .held : .absent)
   }
 

@@ -262,6 +262,11 @@ extension ProviderLives {
       knowledge.hasAllLines(on: node, from: madeAt - Tolerance.usualSync, through: madeAt)
     {
       subject.origin = .created(earliest: madeAt, logged: first)
+    } else if case .existed = subject.origin,
+      cluster.coverage.begin(of: .namingServer, on: node) < madeAt, madeAt < first
+    {
+      // It was made in a hole of this log.
+      subject.origin = .unknown
     }
     if let end = connection.end, end.kind == .disconnected { subject.closedAt = end.since }
     var steps = knowledge.holdings(of: subject, from: connection.lines, on: node)

@@ -126,6 +126,9 @@ extension ProviderLives {
         case let expiry = max(beat + Tolerance.beatExpiry, removal.at), expiry <= moment
       {
         life.enter(.expired, at: expiry, removal.citation)
+        if let lost = cluster.coverage.firstLostRequests(from: beat) {
+          life.enter(.unknown, at: max(lost, expiry))
+        }
       }
       if let again = life.arrivals.first(where: { $0 > silence.droppedAt && $0 < silence.until }) {
         life.enter(.unknown, at: again)
@@ -154,6 +157,12 @@ extension ProviderLives {
         guard !isOvertaken(at: position, in: lines, isDatum: isDatum) else { continue }
         // Without the log of the responsible node, nothing would show that the instance is healthy again.
         if isDatum, line.citation.log == .namingServer, !hasAllHealthLines(at: line.at) { continue }
+        // The line that lifts the mark may be lost.
+        if !isDatum,
+          !knowledge.hasAllLines(on: line.node, from: line.at, through: line.at + Tolerance().split)
+        {
+          continue
+        }
         mark = line
         hasCopiedMark = false
         if line.node == node { copy(.unhealthy, at: line.at) }

@@ -162,9 +162,7 @@ extension ProviderLives {
 
   /// The service that a client had changed on another node just before its copy failed.
   package func service(of copy: FailedChanges.Copy) -> ServiceID? {
-    let holder: Holder =
-      names.isConnection(copy.client)
-      ? .connection(copy.client) : .address(names.address(copy.client))
+    let holder = Holder(copy.client, names)
     return log.lines(of: holder, on: cluster.servers, until: copy.line.at).last {
       $0.node != copy.line.node && !$0.service.isNone && copy.line.at - $0.at <= Tolerance().split
     }?.service

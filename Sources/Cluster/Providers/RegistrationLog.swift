@@ -285,6 +285,10 @@ final class RegistrationLog {
 }
 
 extension RegistrationLog.Holder {
+  init(_ client: ClientID, _ names: SymbolTable) {
+    self = names.isConnection(client) ? .connection(client) : .address(names.address(client))
+  }
+
   /// `.none` for a connection through a proxy whose own address no line shows.
   func host(_ names: SymbolTable) -> NameID {
     switch self {

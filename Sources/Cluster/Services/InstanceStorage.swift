@@ -11,6 +11,8 @@ package final class InstanceStorage {
   private var listedUntil: [UInt64: Instant] = [:]
   /// The keys of `listedUntil` whose removal only naming-event.log showed, so that no datum may show their return.
   private var removedByList: Set<UInt64> = []
+  /// The keys whose addition only naming-event.log showed, so that no datum may show their removal.
+  private var addedByList: Set<UInt64> = []
   /// Instances that were registered as persistent, and not as ephemeral since.
   private var persistent: Set<InstanceID> = []
 
@@ -29,11 +31,18 @@ package final class InstanceStorage {
     // `{IP-DEAD}` names no namespace, but the list that follows it does.
     if event.kind == .unlisted, event.b == 1, isListedInSeveralNamespaces(event) { return }
     let hasDatums = cluster.coverage.showsDatums(on: event.node, at: event.at)
+    // From 2.0 on these lists are only a late copy, and just naming-server.log shows the mode.
+    if !hasDatums, cluster.nodes[event.node].hasClientSyncs { return }
     guard event.kind == .listed, event.isStillListed else {
       let isMissing = event.kind == .unlisted && event.b == 0 && twins.removeAssumed(event)
-      let isBack =
-        event.kind == .listed && removedByList.contains(event.instance.key(on: event.node))
-      return hasDatums && !isMissing && !isBack ? () : applyDatum(&event, cluster)
+      let key = event.instance.key(on: event.node)
+      let endsListChange = (event.kind == .listed ? removedByList : addedByList).contains(key)
+      // A node's first datum of a service shows no removal, although other lines have shown the instance.
+      let isOnlyInLists =
+        event.kind == .unlisted && listedUntil[key] == nil
+        && cluster.heartbeats.isRegisteredOverHTTP(event.instance)
+      return hasDatums && !isMissing && !endsListChange && !isOnlyInLists
+        ? () : applyDatum(&event, cluster)
     }
     guard listedUntil[event.instance.key(on: event.node)] != .distantFuture else {
       return
@@ -57,6 +66,13 @@ package final class InstanceStorage {
     if event.kind != .listed, event.kind != .unlisted {
       guard let combined = twins.apply(kind, of: event) else { return }
       kind = combined
+      // The first datum after a hole repeats what the lists have shown meanwhile.
+      if kind == .datumRemoved, removedByList.contains(event.instance.key(on: node)) { return }
+    }
+    if event.kind == .listed, !event.isStillListed {
+      addedByList.insert(event.instance.key(on: node))
+    } else if !addedByList.isEmpty {
+      addedByList.remove(event.instance.key(on: node))
     }
     if event.kind == .unlisted {
       removedByList.insert(event.instance.key(on: event.node))
@@ -82,7 +98,7 @@ package final class InstanceStorage {
     // In a log that begins mid-run, the first datum lists existing instances, not new ones.
     let isFromBefore =
       event.isFromFirstDatum && !(event.kind == .listed && event.isStillListed)
-      && !cluster.nodes[event.node].isLoggedSinceStart(at: event.at)
+      && !cluster.coverage.isLoggedSinceStart(event.node, at: event.at)
     cluster.recordObservation(
       &event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
     let change: RegistrationLog.Kind =

@@ -59,7 +59,7 @@ package struct Services: ClusterPart {
       running.contains(where: {
         let node = nodes[cluster.views.views[Int($0)].node]
         return cluster.views.lastDelivered(Int($0)) >= 0 || node.hasDatum || !node.hasV2Core
-          || node.isLoggedSinceStart(at: moment)
+          || coverage.isLoggedSinceStart(node.node, at: moment)
       })
     else { return false }
     // After a shutdown nearly every list is empty, so use the state before it.

@@ -41,6 +41,11 @@ extension NodeProblemFinder {
     // From this length on, instances miss their heartbeats.
     guard isNoticed || group.allSatisfy(\.isCertain) && until - from >= NacosTiming.beatTimeout
     else { return nil }
+    // A silence of all logs that left no trace in them is a hole, as when a log shipper fails.
+    let isHole = cluster.coverage.unexplainedSleeps(of: nodes[0]).contains {
+      $0.lowerBound < until && from < $0.upperBound
+    }
+    guard isNoticed || !isHole else { return nil }
     // Without a witness, a longer one is a machine that slept, or a file that was left out.
     guard
       until - from <= Self.plannedMs

@@ -42,7 +42,7 @@ extension NodeProblemFinder {
     let end = cluster.closing
     let nodes = cluster.servers.filter { cluster.history(of: $0).isRunning(at: end) }
     let wasNeverLed = nodes.allSatisfy { node in
-      cluster.nodes[node].isLoggedSinceStart(at: end) && hasDataPort(node)
+      cluster.coverage.isLoggedSinceStart(node, at: end) && hasDataPort(node)
         && cluster.history(of: node).leader(of: group) == nil
         && (cluster.coverage.showsLastStart(in: .protocolRaft, of: node)
           || symptoms.contains { $0.affected == [node] })

@@ -240,8 +240,19 @@ package struct LoggedErrorRules: UntimedDetector {
     episodes.close(key)
   }
 
+  /// True for the patterns that say that the process stood still.
+  private func isStandstill(_ pattern: Int) -> Bool {
+    let ids = ["reasons-operating.slept", "reasons-operating.stood-still"]
+    return pattern >= 0 && ids.contains(patterns?[PatternIndex(pattern)].id ?? "")
+  }
+
   private mutating func recordError(_ event: Event, _ cluster: ClusterState) {
     let reason = event.reasonPattern
+    if cluster.logBreaks.hasJustWoken(at: event.at), cluster.role(of: event.node) == .server,
+      [event.errorPattern, reason ?? -1].contains(where: isStandstill)
+    {
+      cluster.logBreaks.recordPause(loggedAt: event.at)
+    }
     let isFault = reason.flatMap { patterns?.isFault(PatternIndex($0)) }
     var key = EpisodeKey(
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,

@@ -58,7 +58,11 @@ extension InstanceRecord {
     guard mayBeV1, stages[time].kind != .online else { return false }
     let lastHeld = life?.holdings[node].all.last { $0.from <= time && $0.value.state == .held }?
       .value
-    if lastHeld?.isEnabled == true, lastHeld?.line?.log == .namingServer { return false }
+    if lastHeld?.isEnabled == true, let line = lastHeld?.line, line.log == .namingServer,
+      history.lives.knowledge.hasAllLines(on: node, from: line.at, through: time)
+    {
+      return false
+    }
     return history.problems(near: time).contains { cut in
       cut.blocksSync && cut.nodes.contains(node)
         && !history.lives.knowledge.hasAllLines(
@@ -74,33 +78,23 @@ extension InstanceRecord {
   {
     let from = change.made.upperBound
     if change.kind.hides {
-      return isProved(.stale, from: from, by: .removalNotReceived, on: node, history)
+      return isProved(staleFrom: from, by: .removalNotReceived, on: node, history)
     }
     let due = from + Tolerance.usualSync
     let known = tracks[node].state(at: due) == .unknown ? end - 1 : due
     let state = tracks[node].state(at: known)
-    if change.kind == .registration, state != .unknown,
-      difference(at: known, on: node, listing: state) == nil
-    {
-      return false
-    }
-    return isProved(.missing, from: from, by: .registrationNotReceived, on: node, history)
+    return change.kind != .registration || state == .unknown
+      || difference(at: known, on: node, listing: state) != nil
   }
 
-  /// False if lost or unread lines may explain a difference that begins at `from`.
+  /// False if lost or unread lines may explain why a node lists the instance from `from` on.
   private func isProved(
-    _ kind: WrongListing.Kind, from: Instant, by mechanism: WrongListing.Mechanism, on node: NodeID,
+    staleFrom from: Instant, by mechanism: WrongListing.Mechanism, on node: NodeID,
     _ history: ClusterHistory
   ) -> Bool {
-    let isV1 = history.cluster.nodes[node].isV1(at: from)
-    let settled = from + Tolerance(isV1: isV1).lag
-    guard kind == .missing else {
-      return isShown(staleAt: settled, on: node, history)
-        && !mayBeWanted(at: from, mechanism, history)
-    }
-    // Without a file, only a fault shows that a registration failed to spread.
-    return !history.cluster.coverage.lacksNamingFile(from: from, to: settled)
-      || !history.problems(near: from).isEmpty
+    let settled = from + Tolerance(isV1: history.cluster.nodes[node].isV1(at: from)).lag
+    return isShown(staleAt: settled, on: node, history)
+      && !mayBeWanted(at: from, mechanism, history)
   }
 
   /// True if a node's list can be trusted at `time`: a line shows the instance, or none is lost since the removal.
@@ -203,7 +197,7 @@ extension InstanceRecord {
     if stages[from].kind == .offline, mechanism == .unknown, !state.hasV2Core, !state.hasDatum {
       return nil
     }
-    guard isProved(kind, from: from, by: mechanism, on: node, history) else { return nil }
+    if kind == .stale, !isProved(staleFrom: from, by: mechanism, on: node, history) { return nil }
     var row = WrongListing(
       kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,
       mechanism: mechanism, origin: from, evidence: [])

@@ -100,7 +100,9 @@ package struct LogGapRules: Detector {
     let gone = event.at - last
     let pause =
       gone < IdlePeriods.minDurationMs ? gone : cluster.idlePeriods.awake(from: last, to: event.at)
-    let isExplained = gone > ordinary && lacksFile(after: last, of: citation, cluster)
+    let isExplained =
+      gone > ordinary
+      && cluster.interruptions.isInMissingFile(last + ordinary, of: event.log, on: event.node)
     rhythms[slot]?.append(citation, afterMs: isExplained ? 0 : pause)
   }
 
@@ -110,7 +112,8 @@ package struct LogGapRules: Detector {
       guard let rhythm = rhythms[slot], !rhythm.isOpen, isSteady(rhythm),
         second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, cluster),
         rhythm.isConnectionCheckLog || isAskedElsewhere(rhythm, at: second),
-        !lacksFile(after: rhythm.last.at, of: rhythm.last, cluster),
+        !cluster.interruptions.isInMissingFile(
+          rhythm.last.at + ordinary, of: rhythm.last.log, on: rhythm.last.node),
         // After a sleep, some logs resume before others.
         cluster.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
@@ -118,11 +121,6 @@ package struct LogGapRules: Detector {
       cluster.interruptions.recordHole(
         in: rhythm.last.log, on: rhythm.last.node, from: rhythm.last.at, until: nil)
     }
-  }
-
-  /// True if the rotated file that follows a line is missing; the record of what was read names that gap.
-  private func lacksFile(after time: Instant, of line: Citation, _ cluster: ClusterState) -> Bool {
-    cluster.coverage.lacksFile(of: line.log, on: line.node, from: time, to: time + ordinary)
   }
 
   private func isSteady(_ rhythm: LogActivity) -> Bool {

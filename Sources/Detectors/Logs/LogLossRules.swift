@@ -37,7 +37,7 @@ struct LogLossRules: EpisodeDetector, UntimedDetector {
     else { return }
     guard !cluster.nodes[event.node].knowsClient(event.client) else { return }
     let node = event.node
-    let begin = cluster.coverage.begin(of: .namingServer, on: event.node)
+    let begin = cluster.coverage.lastBegin(of: .namingServer, on: event.node)
     while old.endIndex <= node { old.append(OldConnections()) }
     if old[node].logBegin != begin { old[node] = OldConnections(logBegin: begin) }
     if old[node].clients.contains(event.client) { return }

@@ -218,7 +218,6 @@ extension OperationRules {
       replay.state.clients.publishers(of: facts.operation.target, cluster.names)
     }
     for mark in facts.forgotten {
-      if cluster.coverage.lacksNamingFile(from: facts.span.from, to: mark.at) { continue }
       var holders = facts.replays.filter { replay in
         guard cluster.membership.wasMember(replay.node, at: mark.at) else { return false }
         // Held when the record went: held now without having been added since, or removed since.
@@ -249,7 +248,11 @@ extension OperationRules {
           + replay.transitions.filter { $0.changedAt > mark.at && $0.kind == .gone && isMine($0) }
           .map(\.client)
       }
-      if !held.isEmpty, held.allSatisfy(deregistered.map(\.client).contains) { continue }
+      let haveLeft = held.allSatisfy { client in
+        deregistered.contains { $0.client == client }
+          || cluster.clients.mayHaveLeftUnseen(client, from: facts.span.from, to: mark.at)
+      }
+      if !held.isEmpty, haveLeft { continue }
       // After a node has failed, its peers hold the provider's earlier connection for three minutes.
       let hasStopped =
         !held.isEmpty

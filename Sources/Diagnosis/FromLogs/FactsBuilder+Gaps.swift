@@ -93,7 +93,12 @@ extension FactsBuilder {
     // Logs that were cut begin at different times, which is no gap in the period that was asked for.
     let horizon =
       facts.readFrom.map { max(Instant($0), selection.since ?? .distantPast) } ?? .distantPast
+    // `missingLogs` names those of the logs that are needed and were not given.
+    let given = facts.nodes[node].logs.filter { $0.log != LogKind.access.name || $0.bytes > 0 }
     return cluster.coverage.gaps(on: node, in: Instant(from)..<Instant(to))
+      .filter { gap in
+        gap.log == nil || given.contains { $0.log == gap.log?.name } || gap.reason != .noLines
+      }
       .filter { gap in gap.period.upperBound > horizon && !own.contains { $0.explains(gap) } }
       .map { gap in
         let period = Facts.Interval(gap.period.lowerBound, gap.period.upperBound)
@@ -109,7 +114,7 @@ extension NodeProblem {
     guard gap.reason == .noLines, kind != .logHole else { return false }
     let stoodStill = isUnresponsive || signs[.isAbsent] == true
     let ends = [gap.period.lowerBound, gap.period.upperBound]
-    return (stoodStill || gap.log != nil)
+    return (stoodStill || gap.log != nil && !gap.isProved)
       && ends.allSatisfy { lasts(at: $0, within: Tolerance.recovery) }
   }
 }

@@ -92,7 +92,7 @@ extension FactsBuilder {
     selectedRequests = Set(uncaused.flatMap(\.operations).map(\.id))
     var lasting = uncaused.flatMap(\.findings)
     for case .finding(let finding) in whole.tasks.map(\.source) { lasting.append(finding) }
-    for finding in lasting {
+    for finding in lasting where reachesPeriod {
       if let from = finding.interval.from {
         selection.lasting[from, default: []].append(finding.rule)
       }
@@ -109,9 +109,12 @@ extension FactsBuilder {
     return part
   }
 
+  /// False if the logs end before `--since`, so that nothing is known to go on then.
+  private var reachesPeriod: Bool { !selection.since.happened(after: cluster.latest) }
+
   /// The indices of the operations of the time range, and of the older ones whose effects reach into it.
   func selectedOperations(in assessment: LogAssessment) -> [Int] {
-    guard let since = selection.since else {
+    guard let since = selection.since, reachesPeriod else {
       return assessment.results.borrowed.indices {
         selection.includes($0.operation, under: retention)
       }

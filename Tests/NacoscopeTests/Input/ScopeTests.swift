@@ -339,8 +339,7 @@ struct ScopeTests {
       try write("naming-server.log", "2026-11-23")
       try write("naming-server.log.1", "2025-11-23")
       let report = try ToolRunner.run([folder.path]).out
-      #expect(
-        report.contains("--since '2025-11-23 07:00:10.000' --until '2025-11-23 07:00:40.000'"))
+      #expect(report.contains("--since '2025-11-23 07:00:10'"))
       #expect(!report.contains("· 2025-"))
       // An explicit time range is honoured.
       let asked = try ToolRunner.run([

@@ -6,7 +6,7 @@ import Primitives
 extension ClusterHistory {
   /// The reasons for an unknown state that the node's own registrations settle.
   private static let unsettled: [ListingReason?] = [
-    .beforeLogs, .heldTwice, .unnamedDeparture, .sharedAddress, .neverRegistered,
+    .beforeLogs, .heldTwice, .unnamedDeparture, .sharedAddress, .neverRegistered, .logsMissing,
   ]
 
   /// Completes the tracks that the replays gave for an instance; `life` is that of its provider.
@@ -197,7 +197,9 @@ extension ClusterHistory {
   ) {
     let from = period.lowerBound
     let nextList = cluster.pushLog.rounds(of: service, on: node, around: from).next
-    let listedAt = nextList.flatMap { $0.size == nil ? nil : $0.at } ?? .distantFuture
+    // The size of a list identifies no instance while the lines about others are lost.
+    let showsInstance = doubt != .logsMissing && nextList?.size != nil
+    let listedAt = nextList.flatMap { showsInstance ? $0.at : nil } ?? .distantFuture
     track.change(from: from, to: min(period.upperBound, listedAt)) {
       // An offline outlasts a sleep.
       if doubt != .slept || $0.state != .offline {

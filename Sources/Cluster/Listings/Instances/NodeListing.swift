@@ -94,6 +94,32 @@ struct NodeListing {
     instanceCount = max(1 + members.neighbours.count, simultaneousConnections(held, changes))
     sweep(&held, changes)
     if !isDatum { extendBackwards(changes) }
+    for hole in cluster.interruptions.holes(in: .namingServer, on: node) { hide(hole, changes) }
+  }
+
+  /// Makes the state unknown from a hole in naming-server.log until a line of that log shows the instance again.
+  private mutating func hide(_ hole: Range<Instant>, _ changes: [Change]) {
+    func isShown(by line: Citation) -> Bool {
+      line.log == .namingServer && line.at >= hole.upperBound
+    }
+    // Each datum has all instances of its service.
+    let datum =
+      !isDatum ? nil : history.replay(on: node)?.transitions.first { isShown(by: $0.cause) }
+    let end =
+      datum?.from ?? changes.first { !$0.isRestart && $0.evidence.contains(where: isShown) }?.at
+    // The list for the last line before the hole follows that line.
+    let from = hole.lowerBound + Tolerance.listWindow.upperBound
+    let isDatum = isDatum
+    func forget(_ step: inout ListingStep) {
+      // The lists in naming-event.log show a removal, but not whether an instance is offline.
+      if isDatum, step.state == .gone, !step.evidence.isEmpty { return }
+      step.assume(.unknown, because: .logsMissing, since: hole.lowerBound)
+    }
+    track.change(from: from, to: hole.upperBound, forget)
+    // From 2.0 on, the replay has dropped what it held, so only an absence can be out of date.
+    track.change(from: max(from, hole.upperBound), to: end ?? .distantFuture) {
+      if isDatum || $0.state == .gone { forget(&$0) }
+    }
   }
 
   private func changes(_ lines: HostLines, where isOwn: (ServiceMember) -> Bool) -> [Change] {

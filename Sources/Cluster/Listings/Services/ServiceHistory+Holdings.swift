@@ -75,7 +75,7 @@ extension ServiceHistory {
     // Only a complete list reveals instances registered before the logs begin.
     guard
       informative.contains(where: {
-        $0.isV1 || $0.state.delivered >= 0 || cluster.nodes[$0.node].isLoggedSinceStart(at: moment)
+        $0.isV1 || $0.state.delivered >= 0 || coverage.isLoggedSinceStart($0.node, at: moment)
       })
     else { return nil }
     // Only a list shows whether an instance is offline.

@@ -78,12 +78,15 @@ package final class ServiceHistory: ClusterPart {
       && !lackedSubscriber(on: node, at: moment)
   }
 
-  /// True if the node pushed nothing for a change between its lists before and after `time`, and so had no subscriber.
+  /// True if the node pushed nothing for a change between its lists before and after `time`, and so had no subscriber, or if its pushes are lost.
   ///
   /// The next list does not show that by itself: a new subscriber's is merged with that of a change (`PushDelayTask.merge`).
   func lackedSubscriber(on node: NodeID, at time: Instant) -> Bool {
     guard let transitions = replay(on: node)?.transitions else { return false }
     let before = lastList(on: node, in: .distantPast...time)?.at ?? .distantPast
+    if coverage.shows(.namingPush, on: node, from: before, to: time, proof: .none) == .hole {
+      return true
+    }
     let next = transitions.partitioningIndex { $0.changedAt > before }
     return next < transitions.count
       && transitions[next].changedAt + Tolerance.usualSync < firstList(on: node, from: time)

@@ -52,7 +52,7 @@ extension HiddenWrite {
         let mayHold =
           replay.state.instances[instance] != nil
           || replay.state.clients.keys.contains(where: publishes)
-          || !nodes[replay.node].isLoggedSinceStart(at: to)
+          || !coverage.isLoggedSinceStart(replay.node, at: to)
         return !hasChanged && mayHold
       }
   }

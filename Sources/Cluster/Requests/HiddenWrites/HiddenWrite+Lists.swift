@@ -53,7 +53,7 @@ extension HiddenWrite {
   func changeByLists(_ replays: [ServiceReplay]) -> ListSizeChange? {
     let rivals = operations.hidden.ids(of: operation.service, around: span.from...span.to)
       .filter { $0 != operation.id }.compactMap { operations[$0].requested }
-    var found: ListSizeChange?
+    var lists: [ServiceReplay.UnexplainedListChange] = []
     var deliveries: [Delivery] = []
     for node in servers {
       let replay = replays.first { $0.node == node }
@@ -62,10 +62,9 @@ extension HiddenWrite {
         continue
       }
       // If nodes disagree, one of the lists has another cause.
-      if let found, found.change != list.change { return nil }
+      if let first = lists.first, first.change != list.change { return nil }
       deliveries.append(delivery(of: list, on: node))
-      guard isReliable(node, until: list.at) else { continue }
-      if found == nil { found = ListSizeChange(operation.service, list) } else { found?.add(list) }
+      if isReliable(node, until: list.at) { lists.append(list) }
     }
     if !deliveries.contains(where: { $0.reason != .noPush }),
       let unchanged = unchanged(rivals, replays)
@@ -78,7 +77,7 @@ extension HiddenWrite {
     {
       operations[operation.id].listed = deliveries
     }
-    return found
+    return changed(operation.service, by: lists)
   }
 
   /// True if nothing between the write and `moment` keeps the lists of a node from identifying its instance.

@@ -174,12 +174,18 @@ struct HiddenWrite: ClusterPart {
   }
 
   /// Combines the unexplained lists of a service into one change; nil if there are none.
-  private func changed(_ service: ServiceID, by odd: [ServiceReplay.UnexplainedListChange])
+  func changed(_ service: ServiceID, by odd: [ServiceReplay.UnexplainedListChange])
     -> ListSizeChange?
   {
-    guard let first = odd.first else { return nil }
+    // A node whose log has lost registrations would rule out the clients that it does not name.
+    let complete = odd.filter {
+      !cluster.interruptions.hasProvedLoss(
+        in: .namingServer, on: $0.event.node, during: .distantPast..<$0.at)
+    }
+    let lists = complete.isEmpty ? odd : complete
+    guard let first = lists.first else { return nil }
     var found = ListSizeChange(service, first)
-    for list in odd.dropFirst() where (list.change < 0) == (first.change < 0) { found.add(list) }
+    for list in lists.dropFirst() where (list.change < 0) == (first.change < 0) { found.add(list) }
     return found
   }
 

@@ -90,6 +90,15 @@ package struct HeartbeatTable: Sendable {
     }
   }
 
+  /// Returns the heartbeats logged in `from...to`, in the order of the log.
+  /// - Complexity: O(rows in the chunks that extend to `from` or later)
+  package func beats(from: Instant, to: Instant) -> [Heartbeat] {
+    (full + [tail]).filter { $0.newest >= from }
+      .flatMap { chunk in
+        chunk.rows.indices.lazy.map(chunk.beat).filter { $0.written >= from && $0.written <= to }
+      }
+  }
+
   /// Returns the slowest heartbeat logged in `from...to`, or the earliest of them on a tie.
   /// - Complexity: O(rows in the chunks that extend to `from` or later)
   package func slowest(from: Instant, to: Instant) -> Heartbeat? {

@@ -109,9 +109,12 @@ def refused_heartbeats_count(context: Context, directory: Path) -> Iterator[str]
 
 def chapter_counts_as_the_command(context: Context, directory: Path) -> Iterator[str]:
     _, report = _ask(context, "analyze", HALF_AN_HOUR, "--format", "md")
-    _, table = _ask(context, "heartbeats", HALF_AN_HOUR, "--since", "18:04:40", "--until", "18:06:28")
+    period = "--since", "18:04:40", "--until", "18:06:28"
+    table = tool.report(context, "heartbeats", *_nodes(context, HALF_AN_HOUR), *period, statuses=(1,))
+    # The command also has an older offline, whose heartbeats go on in the period.
+    in_period = sum(request["at"] >= "2026-12-31T10:04:40" for request in table["requests"])
     chapter = next((part for part in report.split(" ## ") if re.match(r"(Incident )?1\b", part)), "")
-    counts = [re.findall(r"Heartbeats followed (\d+)", text) for text in (chapter, table)]
+    counts = [re.findall(r"Heartbeats followed (\d+)", chapter), [str(in_period)]]
     if not counts[0] or counts[0] != counts[1]:
         yield f"the chapter and the command count {counts}"
 
