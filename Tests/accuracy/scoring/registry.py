@@ -2,7 +2,7 @@
 
 from . import (
     agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
-    habits, harm, interrupted, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, present_state,
+    habits, harm, holes, interrupted, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, present_state,
     questions, releases, replay, report, same_answer, short_answer, since, stepped_replay, tables, traps,
     unhealthy, unread, without, wrapped,
 )
@@ -36,6 +36,7 @@ SCORERS: dict[str, Scorer] = {
     "older-logs": older_logs.score,
     "all-clear": all_clear.score,
     "unread": unread.score,
+    "holes": holes.score,
     "deliveries": deliveries.score,
     "tables": tables.score,
     "cited": cited.score,

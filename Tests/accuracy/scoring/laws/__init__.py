@@ -10,7 +10,7 @@ from random import Random
 from ..suite import Context, Options, Result
 from ..tally import Tally, over_captures
 from ..truth.cluster import Truth
-from . import claims, searches
+from . import claims, holes, searches
 from .trial import Trial
 
 LAWS: dict[str, Callable[[Trial, Random], None]] = {
@@ -20,6 +20,8 @@ LAWS: dict[str, Callable[[Trial, Random], None]] = {
     "over": claims.check_over,
     "slowest": claims.check_slowest,
     "invented": searches.check_invented,
+    "hole": holes.check_hole,
+    "hidden": holes.check_hidden,
 }
 MEASURES = (*LAWS, "invented-searches", "invented-exports")
 
