@@ -19,7 +19,8 @@ struct PreviousRun {
   /// The previous run did not report such a finding, and the lines that explained it are gone. If that run did not
   /// complete, findings in the later half of its range may have been undecided.
   func history(in report: Facts) -> ((Facts.Finding) -> Bool)? {
-    guard let begin = report.span.from, begin < end, LogStartTimes(report).isWithoutSome(of: begins)
+    guard let begin = report.span.from, begin < end,
+      !LogStartTimes(report).periods(lostSince: begins).isEmpty
     else { return nil }
     let middle = begins.isFinal ? .max : begin + (end - begin) / 2
     return { finding in
@@ -33,15 +34,10 @@ struct PreviousRun {
 struct LogStartTimes {
   static let section = "logs-begin/1"
 
-  /// Start times in ms, keyed by node and log or by node alone.
+  /// Start times in ms, keyed by node and log.
   private(set) var begins: [String: Int64] = [:]
   /// Whether the run analysed everything up to the last line, as `analyze` does.
   let isFinal: Bool
-
-  init(begins: [String: Int64]) {
-    self.begins = begins
-    isFinal = false
-  }
 
   init(_ report: Facts, isFinal: Bool = false) {
     self.isFinal = isFinal
@@ -80,10 +76,5 @@ struct LogStartTimes {
       let now = begins[name]
       return now ?? .max > begin ? Facts.Interval(from: begin, to: now) : nil
     }
-  }
-
-  /// Whether any log in `former` now starts later or is missing.
-  func isWithoutSome(of former: LogStartTimes) -> Bool {
-    former.begins.contains { name, begin in begins[name].map { $0 > begin } ?? true }
   }
 }

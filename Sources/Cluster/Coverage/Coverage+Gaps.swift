@@ -33,7 +33,7 @@ extension Coverage {
     }
     let silences = unexplainedSleeps(of: node).map(LogGap.init(sleep:))
     // Without a log that is written steadily, all logs of a node can be silent.
-    let isSteady = hasRegularLines(on: node) || isRegular(.access, on: node)
+    let isSteady = writesSteadily(node)
     // The silence that a node shares with all others is judged as a sleep.
     let losses = cluster.interruptions.gaps(on: node).filter { gap in
       gap.log != nil

@@ -26,6 +26,11 @@ extension Coverage {
     hasConnectionChecks(on: node) || observations.timers(of: node).hasRuns
   }
 
+  /// True if the node has regular lines, or gets requests so steadily that its access log is never quiet for long.
+  package func writesSteadily(_ node: NodeID) -> Bool {
+    hasRegularLines(on: node) || isRegular(.access, on: node)
+  }
+
   /// True if a running node that nobody reaches would still write: its regular lines, or that it lacks a leader.
   package func showsRunning(of node: NodeID, at moment: Instant) -> Bool {
     hasRegularLines(on: node) || shows(.alipayJraft, on: node, at: moment, proof: .start).isComplete

@@ -253,10 +253,7 @@ struct LineProofs: ClusterPart {
         } else if (from...to).contains(at), beat.status == 200,
           beat.durationMs < NacosTiming.forwardTimeout
         {
-          others.append(
-            Citation(
-              ref: beat.evidence, digest: 0, at: at, written: at, node: peer, log: .access,
-              ordinal: 0))
+          others.append(Citation(beat, of: peer, at: at))
         }
       }
       for other in others where wasForwarded && !proof.happened(since: other.at) {

@@ -59,16 +59,6 @@ struct HeartbeatCollector: Sendable {
   }
 }
 
-extension Citation {
-  /// Creates a citation for a heartbeat, which is stored in a table rather than as an event.
-  init(_ beat: Heartbeat, of node: NodeID, at moment: Instant) {
-    var event = Event(
-      written: beat.written, node: node, log: .access, kind: .none, evidence: beat.evidence)
-    event.at = moment
-    self.init(event)
-  }
-}
-
 extension Citation? {
   /// Keeps the later of two heartbeats.
   ///

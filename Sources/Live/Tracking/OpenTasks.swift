@@ -8,7 +8,9 @@ package import Primitives
 /// A task that leaves the report has ended if the logs still have all that they had. Otherwise it is unknown, until
 /// later lines show its end.
 package struct OpenTasks {
-  /// What would show that a task has ended; the raw values are stored.
+  /// The kind of evidence that ends a task.
+  ///
+  /// The raw values are stored in the state file.
   package enum Ending: UInt8 {
     /// The nodes no longer list the instance.
     case unlisted
@@ -185,7 +187,9 @@ extension OpenTasks.Task {
       }
   }
 
-  /// A later request says anew what the instance should be, and has its own task if it fails.
+  /// Whether a newer request for the instance replaces this task.
+  ///
+  /// If that request fails, it gets its own task.
   private func wasRequestedAgain(in facts: Facts) -> Bool {
     facts.operations.borrowed.contains {
       subject.ip != nil && $0.isAsked && $0.subject.isSame(as: subject)

@@ -67,7 +67,7 @@ extension LiveRun {
     let (former, overdue) = (lagging, logEnds(behindBy: Tolerance.regularPause))
     lagging = [:]
     for (node, end) in overdue where former[node] != nil || reached - end > Self.maxLagMs {
-      let since = former[node]?.since ?? wall - (reached - end) - analyzer.timeline.wait
+      let since = former[node]?.since ?? wall - (reached - end) - wait
       lagging[node] = LaggingNode(directory: location(of: node), logEnd: end, since: since)
     }
     guard Set(lagging.keys) != Set(former.keys) else { return }
@@ -112,7 +112,7 @@ extension LiveRun {
     let (state, coverage) = (cluster.nodes[node], cluster.coverage)
     // The rule about silence knows a rhythm after a few lines, and of any log.
     let isSteady =
-      coverage.hasRegularLines(on: node) || coverage.isRegular(.access, on: node)
+      coverage.writesSteadily(node)
       || analyzer.detectors.nodes.findings(at: period.upperBound).contains {
         $0.rule == .nodeSilent && $0.healed == false && $0.affected == [node]
       }
@@ -135,7 +135,6 @@ extension LiveRun {
 
   /// Takes the result of a poll, lengthens the wait if lines are often late, and returns whether to reread now.
   mutating func needsReread(since former: LateCounts?, now: Int64) -> Bool {
-    let wait = analyzer.timeline.wait
     if let former, lateCount > former.all {
       recordLateRecords(now: now)
       hasLateLines = hasLateLines || hasNewLines

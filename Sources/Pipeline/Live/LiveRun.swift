@@ -34,7 +34,7 @@ package struct LiveRun: ~Copyable {
   var withoutClock: Set<NodeID> = []
   var errors: [InputError] = []
   let search: Facts.Search?
-  private var wait: Int64 { analyzer.timeline.wait }
+  var wait: Int64 { analyzer.timeline.wait }
   private(set) var clock = LogTimeEstimator()
   /// The clock before a reconnect restarted the run; falling behind it would retract the newest findings.
   var formerClock: LogTimeEstimator?

@@ -11,6 +11,7 @@ from itertools import groupby
 from pathlib import Path
 
 from .logs import ACCESS_FORMAT, files_under, is_access_log
+from .same_answer.editing import read_records, written_at
 
 # In this fixture a deleted instance comes back at 07:05:01, stays online and sends heartbeats.
 RETURNED_FIXTURE = "heartbeat-after-offline-2.3.2"
@@ -18,7 +19,6 @@ RETURNED_INSTANCE = "10.0.1.21:8080"
 
 _SERVER_FORMAT = "%Y-%m-%d %H:%M:%S"
 _TIME = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|\d\d/\w{3}/\d{4}:\d\d:\d\d:\d\d")
-_FIRST_LINE = re.compile(r"^(?=\d{4}-\d\d-\d\d \d|\S+ - - \[)", re.M)
 
 # The local time of a record, to the second, and its lines.
 Record = tuple[datetime, str]
@@ -39,8 +39,8 @@ def copy_fixture(root: Path, name: str, logs: Path) -> Path:
 
 
 def records(file: Path) -> list[Record]:
-    texts = _FIRST_LINE.split(file.read_text())
-    return [(_parse(stamp[0]), text) for text in texts if (stamp := _TIME.search(text))]
+    dated = ((written_at(one).replace(microsecond=0), one.decode()) for one in read_records(file))
+    return [(at, text) for at, text in dated if at > datetime.min]
 
 
 def between(file: Path, first: str, end: str) -> str:

@@ -37,3 +37,13 @@ public struct Citation: Timed, Sendable, Hashable, BitwiseCopyable {
     ordinal = event.ordinal
   }
 }
+
+extension Citation {
+  /// Creates a citation for a heartbeat, which is stored in a table rather than as an event.
+  package init(_ beat: Heartbeat, of node: NodeID, at moment: Instant) {
+    var event = Event(
+      written: beat.written, node: node, log: .access, kind: .none, evidence: beat.evidence)
+    event.at = moment
+    self.init(event)
+  }
+}
