@@ -10,7 +10,7 @@ extension RunOptions {
   /// - Complexity: O(bytes)
   package func mask(_ patterns: ExtractionPlan) -> AddressMask {
     let found = discovery(patterns)
-    var mask = AddressMask(logs: Self.oldestLines(found))
+    let mask = AddressMask(logs: Self.oldestLines(found))
     let skipped = found.skipped.filter { $0.reason == .clientLog }.map { DiscoveredStream($0.file) }
     let streams = found.nodes.flatMap(\.streams) + skipped
     for stream in streams {
@@ -23,12 +23,16 @@ extension RunOptions {
     for path in found.nodes.flatMap(\.confFiles) + found.registries {
       mask.learnHosts(in: SmallFile.bytes(of: path)?[...] ?? [])
     }
+    // A member needs no port in cluster.conf.
+    let members = found.nodes.flatMap(\.confFiles).compactMap(SmallFile.bytes).flatMap {
+      String(decoding: $0, as: UTF8.self).split(whereSeparator: \.isNewline).map(String.init)
+    }
     let writers = streams.flatMap(\.files).compactMap(\.writerName)
     let remote = sources.compactMap { RemoteSource($0.path)?.name }
     let qualified = found.nodes.map(\.name).filter {
       $0.split(separator: ".").dropFirst().last?.first?.isLetter == true
     }
-    for name in writers + remote + qualified { mask.learn(host: name) }
+    for name in writers + remote + qualified + members { mask.learn(host: name) }
     return mask
   }
 

@@ -270,8 +270,10 @@ class PipelineEngine: AnalysisEngine {
     _ options: Options, files: [String] = [], detail: PatternLoading.Detail = .matching
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
     do throws(PatternLoading.Failure) {
-      return try PatternLoading.load(
+      var patterns = try PatternLoading.load(
         directories: options.patternDirectories, files: files, detail: detail)
+      if let mask = options.mask { patterns.plan.onHost = { mask.learn(host: $0) } }
+      return patterns
     } catch {
       switch error {
       case .unlisted(let path):

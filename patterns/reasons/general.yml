@@ -225,6 +225,7 @@ patterns:
     reason: '^.*[Ff]ailed to req API:.{1,300} after all servers\(\[(?<name>[^\]]{0,200})'
     trouble:
       severity: info
+      topics: [host]
       title: {en: 'the request failed on all servers of the client', zh: '请求在客户端的所有服务端上都失败了'}
       cause: {en: 'The client tried {name} in turn, and each request failed.', zh: '它依次尝试了 {name}。'}
       remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848{path:readiness}, and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848{path:readiness}，2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}

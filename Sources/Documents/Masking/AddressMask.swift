@@ -1,4 +1,5 @@
 import Primitives
+import Synchronization
 
 /// Replaces each IPv4 or IPv6 address with a pseudonym such as `ip-2k7m0qd`, and each host name with one such as
 /// `host-9c1v4tr`, for `--mask addresses`.
@@ -8,8 +9,16 @@ import Primitives
 /// identify no host and are kept.
 package struct AddressMask: Sendable {
   private var key: [UInt8]
+  private let known = KnownHosts()
+
   /// The lowercased names that are hidden even where nothing marks them as hosts.
-  private var hosts: Set<[UInt8]> = []
+  ///
+  /// The copies of a mask share them, because the threads that read the logs find more.
+  private final class KnownHosts: Sendable {
+    let names = Mutex<Set<[UInt8]>>([])
+  }
+
+  private var hosts: Set<[UInt8]> { known.names.withLock { $0 } }
 
   /// Creates a mask with a random key, so that pseudonyms differ in every run.
   package init() { key = (0..<SHA256.byteCount).map { _ in UInt8.random(in: 0...255) } }
@@ -116,18 +125,23 @@ extension AddressMask {
   private static let maxHostBytes = 255
 
   /// Hides the host names in `text` from now on, wherever they occur.
-  package mutating func learnHosts(in text: ArraySlice<UInt8>) {
+  package func learnHosts(in text: ArraySlice<UInt8>) {
     for range in HostScanner.hosts(in: text) { learn(text[range]) }
   }
 
-  package mutating func learn(host: String) { learn(Array(host.utf8)[...]) }
+  /// Hides a host, which may have a scheme before it and a port behind it.
+  package func learn(host: String) {
+    let bytes = Array((host.split(separator: "://").last ?? "").utf8)[...]
+    learn(
+      bytes[..<(bytes.indices.first { !HostScanner.continuesName(bytes, at: $0) } ?? bytes.count)])
+  }
 
-  private mutating func learn(_ host: ArraySlice<UInt8>) {
-    let name = Self.lowercased(host)
-    guard hosts.count < Self.maxHosts, !hosts.contains(name), HostScanner.isPrivate(name[...]),
+  private func learn(_ host: ArraySlice<UInt8>) {
+    let name = host.lowercased
+    guard !hosts.contains(name), HostScanner.isPrivate(name[...]),
       !Self.isAddressOrPseudonym(name[...])
     else { return }
-    hosts.insert(name)
+    known.names.withLock { if $0.count < Self.maxHosts { $0.insert(name) } }
     // Nodes are named after the first label, unless that is an ordinary word.
     let label = name.prefix { $0 != UInt8(ascii: ".") }
     if label.count < name.count, !label.allSatisfy(\.isLetter) { learn(label) }
@@ -137,12 +151,14 @@ extension AddressMask {
   private func hostRanges(in bytes: [UInt8]) -> [Range<Int>] {
     var marked = HostScanner.hosts(in: bytes[...]).filter { !Self.isAddressOrPseudonym(bytes[$0]) }[
       ...]
+    let hosts = hosts
     guard !hosts.isEmpty else { return Array(marked) }
-    let text = Self.lowercased(bytes[...])
+    let text = bytes[...].lowercased
     var (found, start) = ([Range<Int>](), 0)
     while start < text.count {
       let limit = marked.first?.lowerBound ?? text.count
-      let range = start == limit ? marked.popFirst() : knownHost(in: text[..<limit], at: start)
+      let range =
+        start == limit ? marked.popFirst() : Self.longest(of: hosts, in: text[..<limit], at: start)
       if let range { found.append(range) }
       start = range?.upperBound ?? start + 1
     }
@@ -150,7 +166,9 @@ extension AddressMask {
   }
 
   /// The longest known host that begins at `start`, also as a part of a longer name such as `logs-nacos1.tgz`.
-  private func knownHost(in text: ArraySlice<UInt8>, at start: Int) -> Range<Int>? {
+  private static func longest(of hosts: Set<[UInt8]>, in text: ArraySlice<UInt8>, at start: Int)
+    -> Range<Int>?
+  {
     let followsEscape = start >= 3 && text[start - 3] == UInt8(ascii: "%")
     guard text[start].isAlphanumeric, start == 0 || followsEscape || !text[start - 1].isAlphanumeric
     else { return nil }
@@ -177,13 +195,13 @@ extension AddressMask {
   }
 
   private func name(ofHost host: ArraySlice<UInt8>) -> String {
-    let message = key + Self.lowercased(host)
+    let message = key + host.lowercased
     let hash = SHA256.hash(message.span).prefix(8).reduce(UInt128(0)) { $0 << 8 | UInt128($1) }
     return Self.hostPrefix
       + String(hash >> (64 - 5 * Self.shortName), radix: 32, width: Self.shortName)
   }
+}
 
-  private static func lowercased(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
-    bytes.map { $0.isLetter ? $0 | 0x20 : $0 }
-  }
+extension ArraySlice<UInt8> {
+  var lowercased: [UInt8] { map { $0.isLetter ? $0 | 0x20 : $0 } }
 }

@@ -41,7 +41,7 @@ package enum HostScanner {
       var (end, lastDot, hasLetter) = (start, start - 1, false)
       while end < bytes.endIndex, continuesName(bytes, at: end) {
         if bytes[end] == UInt8(ascii: ".") { lastDot = end }
-        hasLetter = hasLetter || UInt8(ascii: "a")...UInt8(ascii: "z") ~= bytes[end]
+        hasLetter = hasLetter || bytes[end].isLetter
         end += 1
       }
       if hasLetter, isHost(start..<end, ending: lastDot + 1, in: bytes) {
@@ -55,7 +55,7 @@ package enum HostScanner {
   /// Whether a name may be hidden wherever it occurs.
   static func isPrivate(_ name: ArraySlice<UInt8>) -> Bool {
     let isOfIPv6 = name.count <= 4 && name.allSatisfy(\.isHexDigit)
-    return name.contains(where: \.isLetter) && !isOfIPv6 && !harmless.contains(Array(name))
+    return name.contains(where: \.isLetter) && !isOfIPv6 && !harmless.contains(name.lowercased)
   }
 
   @inline(__always)
@@ -72,12 +72,13 @@ package enum HostScanner {
     guard hasDomain || port != nil || isIntroduced(before) else { return false }
     guard isPrivate(bytes[name]) else { return false }
     guard hasDomain else { return port.map(\.isOfNacos) != false || isIntroduced(before) }
-    let last = Array(bytes[ending..<name.upperBound])
+    let last = bytes[ending..<name.upperBound].lowercased
     if fileEndings.contains(last) { return false }
     if isIntroduced(before) || port?.isOfNacos == true { return true }
     guard port != nil || domains.contains(last) else { return false }
-    let isClass = last.contains { UInt8(ascii: "A")...UInt8(ascii: "Z") ~= $0 }
-    return !isClass && !packages.contains(Array(bytes[name].prefix { $0 != UInt8(ascii: ".") }))
+    let isInCapitals = !bytes[name].contains { UInt8(ascii: "a")...UInt8(ascii: "z") ~= $0 }
+    let isClass = !isInCapitals && !last.elementsEqual(bytes[ending..<name.upperBound])
+    return !isClass && !packages.contains(bytes[name].prefix { $0 != UInt8(ascii: ".") }.lowercased)
   }
 
   private static func isIntroduced(_ before: ArraySlice<UInt8>) -> Bool {

@@ -221,7 +221,8 @@ extension EventExtractor {
     var stop = min(end, start + longestQuote)
     if isCut, let blank = (stop - 40..<stop).last(where: { all[$0] == 0x20 }) { stop = blank }
     while stop > start, all[stop - 1] <= 0x20 || ":;.,?".utf8.contains(all[stop - 1]) { stop -= 1 }
-    return (stop > start ? string(start..<stop, in: all) : "") + (isCut ? " …" : "")
+    let text = RecordExcerpt.text(all.extracting(start..<end), limit: stop - start).text
+    return text + (isCut ? " …" : "")
   }
 
   private static func string(_ range: Range<Int>, in buffer: Span<UInt8>) -> String {
@@ -347,6 +348,7 @@ extension EventExtractor {
       guard let value = Self.value(found.ranges[Int(match.first) + field.place], in: buffer),
         field.isInText || AdviceAddress.isGRPC((field.name, value))
       else { continue }
+      if field.isHost { plan.onHost?(value) }
       text += prefix.utf8
       text += field.name.utf8
       if value != peer || field.name != EventField.peer.rawValue {
@@ -363,15 +365,18 @@ extension EventExtractor {
     /// The positions of the fields that can name the error's subject.
     let about: [Int]
     /// The fields that the texts use, and the one that can name the protocol.
-    let written: [(place: Int, name: String, isInText: Bool)]
+    let written: [(place: Int, name: String, isInText: Bool, isHost: Bool)]
     /// The positions of both; nil if the rest of the message can tell two errors apart too.
     let decisive: [Int]?
 
     init(of error: ErrorDefinition?, fields names: [String]) {
       isWrapper = error?.isWrapper == true
       about = names.indices.filter { names[$0] == error?.about }
+      let hosts: [EventField?] =
+        [.peer, .target, .ip, .address] + (error?.namesHost == true ? [.name] : [])
       written = names.enumerated().map { place, name in
-        (place, name, error?.hasPlaceholder(name) == true || name == AdviceAddress.field)
+        let isInText = error?.hasPlaceholder(name) == true || name == AdviceAddress.field
+        return (place, name, isInText, hosts.contains(EventField(rawValue: name)))
       }.filter { $0.isInText || $0.name == AdviceAddress.protocolField }
       decisive = isWrapper ? nil : about + written.map(\.place)
     }

@@ -56,6 +56,8 @@ package struct ExtractionPlan: Sendable {
   ///
   /// If several groups share a slot, the last wins; an unfilled slot has `CapturedGroup.noGroup`.
   let groups: [UInt8]
+  /// Is called, on any thread, with each host that the texts of an error name.
+  package var onHost: (@Sendable (String) -> Void)?
 
   /// Builds the plan for patterns that were read with `PatternVocabulary.events`.
   /// - Complexity: O(number of patterns)

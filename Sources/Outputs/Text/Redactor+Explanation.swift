@@ -4,7 +4,6 @@ import Primitives
 // Redaction of the parts of one explained record.
 extension Redactor {
   convenience init(_ explanation: Explanation, _ options: RenderOptions) {
-    var options = options
     options.mask?.learnHosts(in: explanation.text[...])
     self.init(options, of: RecordSecrets(explanation.text))
   }

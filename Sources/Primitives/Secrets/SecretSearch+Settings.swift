@@ -1,12 +1,61 @@
-/// Secrets in the settings that applications quote in their errors, where the key alone does not show them.
+/// Secrets in the settings that applications quote in their errors, where no separator need follow the key.
 extension SecretSearch {
+  /// The value of the setting whose name has a word for a secret at `i`.
+  func setting(around i: Int) -> Range<Int>? {
+    let nameEnd = end(i, maxCount: SecretSearch.longestKey, \.isKeyCharacter)
+    let closed = end(nameEnd, maxCount: 2) { $0.isQuote || $0 == UInt8(ascii: "]") }
+    let next = end(closed, maxCount: SecretSearch.longestGap, \.isBlank)
+    guard next < bytes.count else { return nil }
+    if bytes[next] == 0xEF || "=:>".utf8.contains(bytes[next]) {
+      let value = secretAfterKey(next)
+      if value != nil || bytes[next] != UInt8(ascii: ">") { return value }
+    }
+    guard let key = key(endingAt: closed), namesSecret(key) else { return nil }
+    if let value = valueField(after: closed) { return value }
+    if isTag(key), next > closed {
+      let tagEnd = end(next, maxCount: 200) { $0 != UInt8(ascii: ">") && $0 != 0x0A }
+      return has(">", tagEnd) && !has("/", tagEnd - 1) ? elementText(tagEnd + 1) : nil
+    }
+    // A properties file may have only a blank after the key, as a sentence about it has.
+    guard key.isDotted, !key.isQuoted, next > closed, !beginsKey(next) else { return nil }
+    let word = next..<end(next) { $0 > 0x20 }
+    return SecretSearch.looksRandom(bytes[word].prefix(SecretSearch.longestKey)) ? word : nil
+  }
+
+  /// The content of the `value` that follows a name: `<name>token</name> <value>x</value>`, or `value: x` on the next line.
+  private func valueField(after nameEnd: Int) -> Range<Int>? {
+    func skippingMarks(_ i: Int) -> Int {
+      end(i, maxCount: SecretSearch.longestGap) { $0 <= 0x20 || "\"',<>".utf8.contains($0) }
+    }
+    var i = skippingMarks(nameEnd)
+    if has("</", i - 1) { i = skippingMarks(end(i + 1, maxCount: 20, \.isKeyCharacter)) }
+    guard has("value", i) else { return nil }
+    let sign = end(i + 5, maxCount: 3) { $0.isQuote || $0 == 0x20 }
+    guard has("=", sign) || has(":", sign) || has(">", sign), let key = key(endingAt: sign)
+    else { return nil }
+    let range = value(valueStart(sign, 1, key), text.level(sign), key)
+    return range?.isEmpty == false ? range : nil
+  }
+
+  /// Whether the name of a secret follows the quoted value at `start`: `value="x" name="password"`.
+  func precedesSecretName(_ start: Int) -> Bool {
+    guard start < bytes.count, bytes[start].isQuote else { return false }
+    let field = end(quotedEnd(start), maxCount: SecretSearch.longestGap) {
+      $0 <= 0x20 || $0.isQuote || $0 == UInt8(ascii: ",")
+    }
+    guard has("name", field) || has("key", field) else { return false }
+    let name = end(end(field, maxCount: 4, \.isLetter), maxCount: 6) { " \"'=:".utf8.contains($0) }
+    let nameEnd = end(name, maxCount: SecretSearch.longestKey, \.isKeyCharacter)
+    return nameEnd > name && key(endingAt: nameEnd).map(namesSecret) == true
+  }
+
   /// Whether `key` is the `Value:` after `Property: db.password`, in Spring Boot's report of a failed binding.
   func isBoundSecret(_ key: ParsedKey) -> Bool {
     guard key.name.isLast("value") else { return false }
     var i = key.start
     while i > 0, bytes[i - 1] <= 0x20 { i -= 1 }
     guard let property = self.key(endingAt: i),
-      SecretNames.isSecret(property.name) || property.name.isLast(.auth)
+      namesSecret(property) || property.name.isLast(.auth)
     else { return false }
     return bytes[..<property.start].suffix(200).split(separator: 0x20).suffix(2).contains {
       $0.suffix(9).elementsEqual("Property:".utf8)
@@ -18,7 +67,7 @@ extension SecretSearch {
     var i = start
     while i > 0, bytes[i - 1] == UInt8(ascii: ",") || bytes[i - 1] == 0x20 { i -= 1 }
     guard i < start, i > 0, bytes[i - 1].isQuote else { return false }
-    return key(endingAt: i).map { SecretNames.isSecret($0.name) } ?? false
+    return key(endingAt: i).map(namesSecret) ?? false
   }
 
   /// Whether `key` is one of the values in `ConfigChangeItem{key='db.password', oldValue='x', newValue='y'}`, in either order.

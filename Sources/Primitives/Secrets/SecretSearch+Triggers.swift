@@ -34,7 +34,7 @@ extension SecretSearch {
       [[nil, nil, [0x0A], nil]],
       keywords.map { $0.utf8.suffix(3).map { [$0] } + [Array(" +".utf8)] },
       // What `key(endingAt:)` skips can hide the end of any name.
-      [[nil, nil, Array(" \"'].0123456789".utf8) + ignored, separator]],
+      [[nil, nil, Array(" \t\"'].0123456789".utf8) + ignored, separator]],
       [[nil, ignored, nil, separator]],
     ]
     return ByteWindows(others + Dictionary(grouping: keys) { $0[2] }.values)
@@ -43,6 +43,7 @@ extension SecretSearch {
   /// The windows that begin at a trigger.
   private static let beginnings: ByteWindows = {
     let groups: [[String]] = [
+      KeyWords.stems.map(\.description).filter { $0.count > 3 }, ["key"], ["pwd"],
       ["://"], [":thin:"], ["@tcp", "@unix"], ["@("], ["-u", "-p"], ["--user"], ["-----"], ["$"],
       ["eyJ"], marks, schemes.map(\.description), ["/webhook/"] + webhookPaths,
       SecretNames.chinese.map { String(decoding: $0, as: UTF8.self) },

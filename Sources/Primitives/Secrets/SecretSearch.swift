@@ -41,6 +41,10 @@ struct SecretSearch {
     case UInt8(ascii: "-"): commandUser(i) ?? databasePassword(i) ?? privateKey(i)
     case UInt8(ascii: "$"): passwordHash(i)
     case UInt8(ascii: "/"): webhook(i)
+    case UInt8(ascii: "p"), UInt8(ascii: "s"), UInt8(ascii: "t"), UInt8(ascii: "c"),
+      UInt8(ascii: "k"), UInt8(ascii: "P"), UInt8(ascii: "S"), UInt8(ascii: "T"), UInt8(ascii: "C"),
+      UInt8(ascii: "K"):
+      KeyWords.stems.contains { has($0, i) } ? setting(around: i) : nil
     case UInt8(ascii: "B"), UInt8(ascii: "b"), UInt8(ascii: "D"), UInt8(ascii: "d"),
       UInt8(ascii: "N"), UInt8(ascii: "n"):
       isWordStart(i) ? scheme(i) : nil
@@ -87,6 +91,9 @@ extension UInt8 {
 
   /// A blank, or the plus sign that stands for one in a form.
   var isGap: Bool { self == 0x20 || self == UInt8(ascii: "+") }
+
+  package var isBlank: Bool { self == 0x20 || self == 0x09 }
+  var isUppercase: Bool { self &- 0x41 < 26 }
 
   /// A single or double quote.
   var isQuote: Bool { self == UInt8(ascii: "\"") || self == UInt8(ascii: "'") }

@@ -40,6 +40,24 @@ struct PseudonymTests {
     #expect(plain.ranges(of: "10.0.4.1:8080").count == masked.ranges(of: "\(name):8080").count)
   }
 
+  @Test("a host that only an error names is hidden, and so is a member in capitals")
+  func hosts() throws {
+    let script = #"""
+      cp -r $fixtures/sync-missing logs
+      find logs -type f -exec sed -i -E 's/10[.]77[.]0[.]([123]):8848/NACOS\1.ACME.LOCAL:8848/g' {} +
+      for second in 13 23 33 43; do
+        printf '2026-11-23 06:21:%s,338 ERROR [db-error] master db acme-mysql down.\n\n' $second
+      done >logs/node1/nacos-persistence.log
+      nacoscope logs --format html --fail-on never >plain
+      nacoscope logs --format html --fail-on never --mask addresses >masked
+      grep -q acme-mysql plain
+      grep -q NACOS1.ACME plain
+      grep -q 'master db host-' masked
+      [ $(grep -ci acme masked) = 0 ]
+      """#
+    try ScratchDirectory.with { _ = try ShellCase.run(script, in: $0) }
+  }
+
   @Test("pseudonyms can be used in queries", arguments: Sweep.cases(["", ":8080"], every: 2))
   func asked(_ port: String) throws {
     let name = try #require(try Self.names.get()["10.0.4.1"])

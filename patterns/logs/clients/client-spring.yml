@@ -157,6 +157,7 @@ patterns:
     match: '^\[Nacos Config\] config\[dataId=(?<name>(?:\d{1,3}(?:\.\d{1,3}){3}:\d{2,5}|[\w.-]{1,200}:8848)), group=[^\]]*+\] is empty$'
     trouble:
       severity: critical
+      topics: [host]
       about: name
       title: {en: 'the application takes the address {name} for a dataId', zh: '应用把地址 {name} 当成了 dataId'}
       cause: {en: 'What follows "nacos:" in spring.config.import is the name of a configuration, not the server. Without server-addr the client asks 127.0.0.1.', zh: 'spring.config.import 中 "nacos:" 之后是配置的名称，而不是服务端地址。未设置 server-addr 时客户端访问 127.0.0.1。'}

@@ -6,6 +6,7 @@ patterns:
     match: '^(?:\d+\|403\||opType: \w+ \| rt: \d+ms \| status: 403 \| requestIp: )(?<name>[^| ]+) ?\|.*$'
     trouble:
       severity: warning
+      topics: [host]
       after: {count: 5, seconds: 30}
       about: name
       title: {en: '{node} refuses the requests of {name} for configurations (403)', zh: '{node} 拒绝 {name} 的配置请求（403）'}
@@ -42,6 +43,7 @@ patterns:
     match: '^[^|]+\|[^|]+\|[^|]*+\|public\|[^|]*+\|-1\|pull\|not-found\|-1\|(?<name>[^|]+)\|false$'
     trouble:
       severity: warning
+      topics: [host]
       after: {count: 2, seconds: 0}
       about: name
       title: {en: 'an application on {name} names the namespace "public", and so finds no configuration', zh: '{name} 上的应用指定了命名空间 "public"，因此找不到配置'}

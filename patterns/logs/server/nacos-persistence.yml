@@ -37,6 +37,7 @@ patterns:
     match: '^\[db-error\] (?:master|slave) db (?<name>\S*) down\.?$'
     trouble:
       severity: warning
+      topics: [host]
       after: {count: 2}
       about: name
       follows: [nacos-persistence.no-master, reasons-database.kind-unknown, reasons-database.kind-missing, reasons-database.plugin-old,

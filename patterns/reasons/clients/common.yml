@@ -253,6 +253,7 @@ patterns:
     reason: '^.*(?:(?:Name or service not known|No such host is known\.?|不知道这样的主机。?) \(|Could not resolve host: |Failed to resolve ''(?=[\w.-]{1,200}'' \(\[Errno)|DNS resolution failed for )(?<name>[\w.-]{1,200})'
     trouble:
       severity: warning
+      topics: [host]
       group: host-unknown
       title: {en: 'the name {name} cannot be resolved', zh: '无法解析主机名 {name}'}
       cause: {en: 'It is mistyped, or is valid only inside another network: names of Docker containers and Kubernetes services are not known outside.', zh: '名称写错，或只在其他网络内有效：Docker 容器名和 Kubernetes 服务名在外部无法解析。'}

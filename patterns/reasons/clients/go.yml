@@ -820,6 +820,7 @@ patterns:
     reason: '^.*\blookup (?<name>[\w.,-]{1,200}+)(?: on [\d.\[\]:a-f]{3,60})?: no such host'
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'the DNS server does not know the name {name}', zh: 'DNS 无法解析 {name}'}
       cause: {en: 'In Kubernetes a headless service has no addresses until its pods are ready, or the service has another name or namespace.', zh: 'Kubernetes 中 headless 服务在 Pod 就绪之前没有地址，也可能是服务名或命名空间不同。'}
       remedy: {en: 'Check the spelling, and try it on {this-host}: nslookup {name}. In Kubernetes run kubectl get svc,endpoints -n NAMESPACE. The headless service needs clusterIP: None and publishNotReadyAddresses: true.', zh: '检查拼写，并在{this-host}测试：nslookup {name}。在 Kubernetes 中执行 kubectl get svc,endpoints -n NAMESPACE。headless 服务需要设置 clusterIP: None 和 publishNotReadyAddresses: true。'}

@@ -348,9 +348,9 @@ patterns:
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: Tps Flow restricted:over limit'
   - id: reasons-client.actuator-off
-    before: [reasons-client.path-unknown, reasons-java-web.no-static-resource]
+    before: [reasons-client.actuator-private]
     says: {en: 'an actuator endpoint is not switched on', zh: '未开启某个 actuator 端点'}
-    reason: '^.*(?:"status":404.{0,300}"path":"/|No (?:endpoint|mapping for) GET /|No static resource )(?:nacos/)?actuator/(?<name>[a-z][\w-]{1,40})'
+    reason: '^.*(?:"status":404.{0,300}"path":"/|No (?:endpoint|mapping for) GET /|No static resource )(?:nacos/)?actuator/(?<name>health|info|metrics|prometheus)(?![\w-])'
     trouble:
       severity: warning
       title: {en: 'the endpoint actuator/{name} is not switched on', zh: '未开启 actuator/{name} 端点'}
@@ -368,6 +368,22 @@ patterns:
         fields: {name: 'prometheus'}
     refuses:
       - '{"status":503,"error":"Service Unavailable","path":"/nacos/actuator/health"}'
+      - 'No endpoint GET /nacos/actuator/heapdump.'
+  - id: reasons-client.actuator-private
+    before: [reasons-client.path-unknown, reasons-java-web.no-static-resource]
+    says: {en: 'somebody asked for an actuator endpoint that should stay off', zh: '有人请求了一个应保持关闭的 actuator 端点'}
+    reason: '^.*(?:"status":404.{0,300}"path":"/|No (?:endpoint|mapping for) GET /|No static resource )(?:nacos/)?actuator/(?<name>[a-z][\w-]{1,40})'
+    trouble:
+      severity: notice
+      title: {en: 'somebody asked for the endpoint actuator/{name}, which is off', zh: '有人请求了未开启的 actuator/{name} 端点'}
+      cause: {en: 'Endpoints such as env, configprops and heapdump show settings or memory, with the passwords in them. Scanners look for them.', zh: 'env、configprops、heapdump 等端点会暴露配置或内存，其中含有密码，扫描器常探测这些端点。'}
+      remedy: {en: 'Leave it off. The access log shows who asked; if that was none of your tools, close the port to that sender.', zh: '请保持关闭。访问日志中可查到请求来源；若不是你自己的工具，请对该来源关闭端口。'}
+    source: {class: 'Spring Boot', versions: 'all'}
+    samples:
+      - line: 'No endpoint GET /nacos/actuator/heapdump.'
+        fields: {name: 'heapdump'}
+      - line: '{"status":404,"error":"Not Found","path":"/nacos/actuator/env"}'
+        fields: {name: 'env'}
   - id: reasons-client.prometheus-list-off
     before: [reasons-client.prometheus-list-login, reasons-java-web.no-handler]
     says: {en: 'the service discovery for Prometheus is not switched on in Nacos', zh: 'Nacos 未开启 Prometheus 服务发现'}

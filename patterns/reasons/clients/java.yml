@@ -426,6 +426,7 @@ patterns:
     reason: '^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[^\s,/\]]{1,200}+)(?>.{0,900}?errorMsg: ?).{0,80}?(?:Connection refused|拒绝连接|[Cc]onnect(?:ion)? timed out|[Nn]o route to host)'
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'the login request does not reach {name}', zh: '登录请求无法发送到 {name}'}
       cause: {en: 'Nothing accepts connections at that address. The login was never checked. Without a token, later requests get 403 even with the right password.', zh: '该地址不接受连接，密码尚未被校验。没有令牌时，即使密码正确，后续请求也会返回 403。'}
       remedy: {en: 'Try from {this-host}: curl -m 5 -i {name}/nacos/. If it is refused, start Nacos or correct the address; in a container localhost is the container itself. If it hangs, open the port in the firewall or security group.', zh: '在{this-host}测试：curl -m 5 -i {name}/nacos/。若被拒绝，启动 Nacos 或修正地址（容器中的 localhost 是容器自身）；若无响应，在防火墙或安全组中放行该端口。'}
@@ -447,6 +448,7 @@ patterns:
     reason: '^.*login http request failed ?url: ?https?://(?<name>[\w.-]{1,200})[:/].{0,900}?errorMsg: ?(?P=name)(?:: .{1,80})?$'
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'the host name {name} cannot be resolved', zh: '无法解析主机名 {name}'}
       cause: {en: 'The name is mistyped, or is known only inside another Docker network or Kubernetes namespace.', zh: '主机名有误，或它只在其他 Docker 网络、Kubernetes 命名空间中有效。'}
       remedy: {en: 'Try from the host or container of the client: getent hosts {name}. Correct the address of Nacos, put both containers into one network, or use the full name of the service.', zh: '在客户端所在主机或容器中测试：getent hosts {name}。修正 Nacos 地址，把两个容器放入同一网络，或使用服务的完整域名。'}
@@ -732,7 +734,7 @@ patterns:
     reason: '^.*(?:refused|timed out): \S{0,128}/(?<name>[A-Za-z0-9][A-Za-z0-9.:-]{2,59}):(?<port>\d?9848)\b'
     trouble:
       severity: critical
-      topics: [nacos]
+      topics: [nacos, host]
       unless: [reconnected]
       title: {en: 'the client cannot reach Nacos: port {port} does not answer at {name}', zh: '客户端连不上 Nacos：{name} 的 {port} 端口不通'}
       cause: {en: 'Clients 2.0 and later need this port as well as 8848. It is always the port in the address plus 1000.', zh: '2.0 起的客户端除 8848 外还需要该端口，它始终是地址中端口加 1000。'}

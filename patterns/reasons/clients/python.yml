@@ -315,6 +315,7 @@ patterns:
     reason: '^.*\[init\] bad server address for (?<name>\S{1,200})'
     trouble:
       severity: critical
+      topics: [host]
       title: {en: 'the Python client cannot read the server address {name}', zh: 'Python 客户端无法解析服务端地址 {name}'}
       cause: {en: 'The address must be host:port, or several of these separated by commas.', zh: '格式为 host:port，多个地址用逗号分隔。'}
       remedy: {en: 'Write NacosClient("10.0.0.2:8848,10.0.0.3:8848"), without a path after the port.', zh: '写作 NacosClient("10.0.0.2:8848,10.0.0.3:8848")，端口后不要带路径。'}

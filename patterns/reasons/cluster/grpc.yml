@@ -488,7 +488,7 @@ patterns:
     reason: '^.*(?:Unable to resolve host |UnknownHostException: )(?<name>[a-z][a-z\d-]{0,60}-\d{1,3}\.[\w.-]{1,130}\.svc\.[\w.-]{1,60}+)'
     trouble:
       severity: warning
-      topics: [lookup]
+      topics: [lookup, host]
       unless: [starting, disturbed]
       title: {en: 'the pod name {name} cannot be resolved', zh: '无法解析 Pod 域名 {name}'}
       cause: {en: 'Kubernetes publishes the name of a pod only when the pod is ready, and only below the headless service that its StatefulSet names.', zh: 'Kubernetes 只在 Pod 就绪后才发布其域名，且只发布在 StatefulSet 指定的 headless service 之下。'}
@@ -506,7 +506,7 @@ patterns:
     reason: '^.*Unable to resolve host (?<name>[\w.-]{1,200})'
     trouble:
       severity: warning
-      topics: [lookup]
+      topics: [lookup, host]
       group: host-unknown
       unless: [starting, disturbed]
       title: {en: 'the name {name} cannot be resolved', zh: '无法解析主机名 {name}'}

@@ -630,6 +630,7 @@ patterns:
     reason: '^.*Invalid host or port: (?<name>[^\s:]{0,128}_[^\s:]{0,128}+) \d'
     trouble:
       severity: critical
+      topics: [host]
       title: {en: 'the host name {name} has an underscore, which gRPC does not allow', zh: '主机名 {name} 含有下划线，gRPC 不允许'}
       cause: {en: 'Raft and clients use gRPC, which allows only letters, digits, dots and hyphens in host names.', zh: 'Raft 和客户端都使用 gRPC，主机名只能包含字母、数字、点和连字符。'}
       remedy: {en: 'Rename the host or the service in docker-compose, e.g. to nacos-1. Write the new name into the server address of the clients, and into cluster.conf (in containers NACOS_SERVERS) of all nodes.', zh: '修改主机名或 docker-compose 中的服务名，例如 nacos-1，并在客户端的服务端地址和所有节点的 cluster.conf（容器中为 NACOS_SERVERS）中使用新名称。'}

@@ -572,6 +572,7 @@ patterns:
     reason: '^.*UnknownHostException: (?!nacos-standalone)(?<name>(?:[\w.-]{0,80}?(?:mysql|mariadb|postgres)[\w.-]{0,120}+|db(?![\w.-])))'
     trouble:
       severity: critical
+      topics: [host]
       until: [client-reached.database]
       title: {en: 'the name {name} of the database cannot be resolved', zh: '无法解析数据库的主机名 {name}'}
       cause: {en: 'The container of the database does not run or is in another Docker network or Kubernetes namespace, or the name is mistyped. The name of a container is not known outside of its network.', zh: '数据库容器未运行，或位于另一个 Docker 网络、Kubernetes 命名空间；也可能是名称写错。容器名在其网络之外无法解析。'}

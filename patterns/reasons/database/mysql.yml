@@ -83,6 +83,7 @@ patterns:
     reason: '^.*(?:Illegal connection port value|Failed to parse the host:port pair) ''(?<name>[^'']{1,200})'''
     trouble:
       severity: critical
+      topics: [host]
       title: {en: 'host or port of the database address cannot be read: {name}', zh: '数据库连接串中的主机或端口无法解析：{name}'}
       cause: {en: 'The address has an extra bracket or a second port, or a variable was not replaced. In Kubernetes variables such as MYSQL_PORT hold a whole address (tcp://…).', zh: '多写了括号或端口，或变量没有被替换。Kubernetes 中 MYSQL_PORT 这类变量的值是完整地址（tcp://…）。'}
       remedy: {en: 'Write it as jdbc:mysql://db.example:3306/nacos?… in {setting:db.url.0}. In containers set MYSQL_SERVICE_HOST and MYSQL_SERVICE_PORT=3306 yourself. In an application the address is spring.datasource.url.', zh: '{setting:db.url.0} 应写成 jdbc:mysql://主机:3306/nacos?…。容器中请自行设置 MYSQL_SERVICE_HOST 和 MYSQL_SERVICE_PORT=3306。应用中对应的地址是 spring.datasource.url。'}

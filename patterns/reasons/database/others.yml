@@ -69,6 +69,7 @@ patterns:
     reason: '^.*没有用于主机 ?\"(?<name>[^\"]{1,64})\"'
     trouble:
       severity: critical
+      topics: [host]
       title: {en: 'the database refuses the host {name}', zh: '数据库不允许主机 {name} 连接'}
       cause: {en: 'sys_hba.conf (in PostgreSQL pg_hba.conf) has no line for it.', zh: 'sys_hba.conf（PostgreSQL 为 pg_hba.conf）中没有对应的条目。'}
       remedy: {en: 'Add a line there, e.g. host nacos nacos {name}/32 scram-sha-256, and let the database read it again: SELECT sys_reload_conf()', zh: '在其中添加一行，例如 host nacos nacos {name}/32 scram-sha-256，并重新加载：SELECT sys_reload_conf()'}

@@ -406,6 +406,7 @@ patterns:
     reason: '^.*(?:no resolver defined to resolve (?<name>[\w.-]{1,200})|(?<address>[\w.-]{1,200}) could not be resolved \(\d{1,3}: )'
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'nginx cannot resolve the name of the server behind it', zh: 'nginx 无法解析后端主机名'}
       cause: {en: 'The address in proxy_pass contains a variable, so nginx asks a DNS at each request and needs to know which one.', zh: 'proxy_pass 的地址中含有变量，nginx 每次请求都会查询 DNS，因此需要指定 DNS。'}
       remedy: {en: 'Add to the server block: resolver 127.0.0.11 valid=10s; in Docker, in Kubernetes the address of kube-dns. There write full names: nacos.NAMESPACE.svc.cluster.local', zh: '在 server 块中加入 resolver 127.0.0.11 valid=10s;（Docker），Kubernetes 使用 kube-dns 的地址，并填写完整名称 nacos.命名空间.svc.cluster.local'}

@@ -150,6 +150,7 @@ patterns:
     reason: '^.*plugin/errors: \d{1,3} (?<name>[\w.-]{1,200}\.) [A-Z]{1,8}: (?:read|dial) udp'
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'CoreDNS could not resolve {name}: its upstream DNS server does not answer', zh: 'CoreDNS 无法解析 {name}：上游 DNS 没有响应'}
       cause: {en: 'The address after "forward" in the Corefile is not reachable from the cluster.', zh: 'Corefile 中 forward 后的地址在集群内无法访问。'}
       remedy: {en: 'Try it from a pod: nslookup example.com ADDRESS. Set another one after "forward" with kubectl -n kube-system edit configmap coredns.', zh: '在 Pod 中测试 nslookup example.com 地址，并用 kubectl -n kube-system edit configmap coredns 修改 forward 后的地址。'}

@@ -120,6 +120,7 @@ patterns:
     reason: '^.*[Ff]ailed to resolve ''(?<name>[A-Za-z][\w-]{0,100}+)''.{0,40} after \d{1,3} queries'
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'DNS does not know {name}', zh: 'DNS 无法解析 {name}'}
       cause: {en: 'Either a route names a service with http:// in place of lb://, or a service registered its host name, which DNS does not know. It may also be the mistyped name of another server.', zh: '路由用 http:// 而不是 lb:// 指向服务，或某个服务注册了 DNS 无法解析的主机名。也可能是其他服务器的名称写错了。'}
       remedy: {en: 'If {name} is a service in Nacos, write the route as uri: lb://{name} and check that spring-cloud-starter-loadbalancer is there; a WebClient needs @LoadBalanced on its builder. If it is a computer or container, let the service there register its IP (spring.cloud.nacos.discovery.ip), or make the name known: getent hosts {name} must find it.', zh: '若 {name} 是 Nacos 中的服务，把路由写成 uri: lb://{name}，并确认已引入 spring-cloud-starter-loadbalancer；WebClient 的 Builder 需加 @LoadBalanced。若它是主机或容器，让其上的服务注册 IP（spring.cloud.nacos.discovery.ip），或让该名称可解析：getent hosts {name} 应能查到。'}

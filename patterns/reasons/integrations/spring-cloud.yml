@@ -345,7 +345,7 @@ patterns:
     reason: '^.*Application failed to connect to Nacos server: "(?!null")(?<name>[^"]{1,200})"(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: critical
-      topics: [nacos]
+      topics: [nacos, host]
       title: {en: 'the application could not create its Nacos client', zh: '应用未能创建 Nacos 客户端'}
       cause: {en: 'A class of the client is missing or exists in two versions, or a setting is wrong. Despite the message, the cause is almost never the network to {name}.', zh: '尽管字面如此，通常并不是与 {name} 的网络问题，而是客户端的某个类缺失、版本冲突，或配置有误。'}
       remedy: {en: 'Read the error of NacosConfigManager above it, or start with --debug to see the exception. "mvn dependency:tree" must show one nacos-client only.', zh: '查看上方 NacosConfigManager 的错误，或加 --debug 启动以看到完整异常。用 mvn dependency:tree 确认只有一个 nacos-client。'}

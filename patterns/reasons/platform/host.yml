@@ -127,6 +127,7 @@ patterns:
     reason: '^.*UnknownHostException: (?<name>[^\s:]{1,128}+): \k<name>: '
     trouble:
       severity: warning
+      topics: [host]
       title: {en: 'the host does not know its own name {name}', zh: '主机无法解析自己的主机名 {name}'}
       cause: {en: 'Java asked for the address of the machine that it runs on. Its name is neither in /etc/hosts nor in DNS.', zh: 'Java 查询本机地址时，本机主机名既不在 /etc/hosts 中，也不在 DNS 中。'}
       remedy: {en: 'Add a line to /etc/hosts with the address of {this-host} and the name {name}, then restart the program.', zh: '在 /etc/hosts 中加入一行：{this-host} IP 和 {name}，然后重启程序。'}
@@ -633,7 +634,7 @@ patterns:
     reason: '^.*(?:UnknownHostException: |dial tcp: lookup |getaddrinfo (?:ENOTFOUND|EAI_AGAIN) )(?<name>[^\s:\]]{1,200}+)'
     trouble:
       severity: warning
-      topics: [lookup]
+      topics: [lookup, host]
       group: host-unknown
       after: {count: 3, seconds: 60}
       about: name
@@ -656,6 +657,7 @@ patterns:
     reason: '^.*[Ee]xception ?: (?<name>[a-z][\w.-]{1,200}\.svc\.cluster\.local)$'
     trouble:
       severity: warning
+      topics: [host]
       unless: [starting, disturbed]
       after: {count: 3, seconds: 60}
       title: {en: 'the name {name} probably cannot be resolved', zh: '名称 {name} 很可能无法解析'}

@@ -57,6 +57,7 @@ patterns:
     reason: '^.*host not found in upstream \"(?<name>[^\":/]{1,200})'
     trouble:
       severity: critical
+      topics: [host]
       title: {en: 'nginx does not start because it cannot resolve the name {name}', zh: 'nginx 无法解析主机名 {name}，因此没有启动'}
       cause: {en: 'It resolves the names of all upstreams once, when it starts. In Docker the other container has to run by then, in the same network.', zh: 'nginx 只在启动时解析一次上游主机名。在 Docker 中，对方容器此时必须已在同一网络中运行。'}
       remedy: {en: 'Start Nacos first (depends_on), put both containers into one network, or write the IP address into the upstream.', zh: '先启动 Nacos（depends_on），让两个容器处于同一网络，或在 upstream 中填写 IP 地址。'}

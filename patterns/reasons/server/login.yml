@@ -179,6 +179,7 @@ patterns:
     reason: '^.*Cannot parse url: (?<name>\S{1,200})'
     trouble:
       severity: critical
+      topics: [host]
       unless: [application]
       title: {en: 'the address of the directory cannot be read: {name}', zh: '目录服务的地址无法解析：{name}'}
       cause: {en: 'It lacks ldap:// in front, or it contains a space.', zh: '缺少前缀 ldap://，或混入了空格。'}

@@ -352,6 +352,7 @@ patterns:
     reason: '^.*nacos address (?<name>\S{0,128}) is not ip'
     trouble:
       severity: critical
+      topics: [host]
       title: {en: 'the address that is set for this node is not an IP address: {name}', zh: '本节点配置的地址不是 IP：{name}'}
       cause: {en: '{setting:inetutils.ip-address} ({setting:server.ip}, in containers NACOS_SERVER_IP) has to be an IP address.', zh: '{setting:inetutils.ip-address}（{setting:server.ip}，容器中为 NACOS_SERVER_IP）必须是 IP 地址。'}
       remedy: {en: 'Write the IP address there. To use host names set {setting:inetutils.prefer-hostname-over-ip}=true (PREFER_HOST_MODE=hostname) instead.', zh: '填写 IP 地址。若要使用主机名，请改设 {setting:inetutils.prefer-hostname-over-ip}=true（PREFER_HOST_MODE=hostname）。'}

@@ -91,6 +91,8 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var isAboutNacos = false
   /// Whether the error is about reaching the address in its `peer` field.
   package var isAboutPeer = false
+  /// Whether its `name` field is a host, which `--mask addresses` must hide.
+  package var namesHost = false
   /// Whether the error ends a graceful shutdown early, so that the shutdown does not excuse it.
   package var harmsShutdown = false
   package var resource: Resource?
@@ -216,14 +218,14 @@ extension ErrorDefinition {
     text.code(&seconds)
     text.code(&needsRestart)
     var flags = (isWrapper ? 1 : 0) | (isAboutNacos ? 2 : 0)
-    if harmsShutdown { flags |= 16 }
+    flags |= (harmsShutdown ? 16 : 0) | (namesHost ? 32 : 0)
     flags |= (isAboutPeer ? 4 : 0) | (group.isEmpty ? 0 : 8)
     let resources = [nil] + Resource.allCases.map(Optional.some)
-    flags |= (resources.firstIndex(of: resource) ?? 0) << 5
+    flags |= (resources.firstIndex(of: resource) ?? 0) << 6
     text.code(&flags)
-    resource = resources.dropFirst(max(0, flags >> 5)).first ?? nil
+    resource = resources.dropFirst(max(0, flags >> 6)).first ?? nil
     (isWrapper, isAboutNacos, isAboutPeer) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0)
-    harmsShutdown = flags & 16 != 0
+    (harmsShutdown, namesHost) = (flags & 16 != 0, flags & 32 != 0)
     text.code(&suppressionConditions, of: .starting) { text, excuse in
       let all = SuppressionCondition.allCases
       var place = all.firstIndex(of: excuse) ?? 0

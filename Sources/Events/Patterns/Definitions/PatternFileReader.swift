@@ -259,12 +259,13 @@ extension PatternFileReader {
     if let lasting = node["lasting"] { fault.needsRestart = try boolean(lasting) }
     if let wraps = node["wraps"] { fault.isWrapper = try boolean(wraps) }
     if let topics = node["topics"] {
-      let known = ["nacos", "peer", "shutdown"] + ErrorDefinition.Resource.allCases.map(\.rawValue)
+      let known =
+        ["nacos", "peer", "shutdown", "host"] + ErrorDefinition.Resource.allCases.map(\.rawValue)
       let names = try file.items(of: topics).map { item throws(YamlFileError) in
         try name(item, of: known, PatternWords.topic)
       }
       (fault.isAboutNacos, fault.isAboutPeer) = (names.contains("nacos"), names.contains("peer"))
-      fault.harmsShutdown = names.contains("shutdown")
+      (fault.harmsShutdown, fault.namesHost) = (names.contains("shutdown"), names.contains("host"))
       fault.resource = names.lazy.compactMap(ErrorDefinition.Resource.init).first
     }
     if let group = node["group"] {

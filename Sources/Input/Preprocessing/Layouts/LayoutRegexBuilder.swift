@@ -171,7 +171,3 @@ struct LayoutRegexBuilder {
     return true
   }
 }
-
-extension UInt8 {
-  var isBlank: Bool { self == 0x20 || self == 0x09 }
-}
