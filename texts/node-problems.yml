@@ -61,21 +61,29 @@ allLinks:
   advice:
     - {en: 'Check what changed on all of them: the version, the server identity, the configuration or the firewall.', zh: '请检查所有节点共同的变更：版本、服务端身份、配置或防火墙。'}
 identity:
-  title: {en: 'The nodes refuse each other since all run 3.x', zh: '全部升级到 3.x 后，各节点互相拒绝'}
+  title: {en: '{nodes} refuse each other because of their server identity', zh: '{nodes} 因服务端身份不一致而互相拒绝'}
   text:
-    en: 'Once all members run 3.x, they check the server identity of each other. Right after this check began, all requests between the nodes failed, for {time}.'
-    zh: '所有成员都是 3.x 后，节点之间会校验服务端身份。校验一开始，节点之间的请求即全部失败，持续 {time}。'
+    en: 'For {time} all requests between them failed. Nodes check the identity of each other with logins on, and always once all members run 3.x.'
+    zh: '{time} 内这些节点之间的请求全部失败。开启鉴权后节点之间会校验服务端身份；所有成员都是 3.x 后则始终校验。'
   advice:
     - en: 'Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.'
       zh: '请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。'
 identityRefused:
-  title: {en: 'The other nodes refuse the server identity of {nodes}', zh: '其他节点拒绝了 {nodes} 的服务端身份'}
+  title: {en: 'The other nodes refused the server identity of {nodes}', zh: '其他节点曾拒绝 {nodes} 的服务端身份'}
+  ongoing: {en: 'The other nodes refuse the server identity of {nodes}', zh: '其他节点拒绝了 {nodes} 的服务端身份'}
   text:
     en: 'For {time} {nodes} followed no raft leader, so it got no offline state. Its peers answered, so the ports are open. From {since:raftChecksIdentity} on, raft checks the identity even with logins off.'
     zh: '{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到上下线状态。对方有应答，说明端口是通的。{since:raftChecksIdentity} 起，即使未开启鉴权，Raft 也会校验服务端身份。'
   advice:
     - en: 'Give {nodes} the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value as the others, then restart it.'
       zh: '请为 {nodes} 设置与其他节点相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启该节点。'
+identityApart:
+  title: identityRefused
+  ongoing: identityRefused
+  text:
+    en: 'For {time} {nodes} and its peers refused each other''s requests, so it got no changes and could not load the instances. They answered, so the network works.'
+    zh: '{time} 内 {nodes} 与其他节点互相拒绝请求，因此它收不到变更，也无法加载实例。对方有应答，说明网络是通的。'
+  advice: identityRefused
 slow:
   title: {en: '{nodes} was slow', zh: '{nodes} 响应缓慢'}
   text:
@@ -707,6 +715,16 @@ majorityLost:
     - en: 'Keep more than half of the members running, and repeat any offline that failed while they were not.'
       zh: '请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。'
   afterwards: {en: 'Find out why {nodes} were down together, and keep more than half of the members running.', zh: '请查明 {nodes} 为何同时停机，并始终保持半数以上的成员运行。'}
+majorityApart:
+  title: {en: 'Raft had no majority: {nodes} were down or could not reach each other', zh: 'Raft 曾凑不齐多数：{nodes} 停机或互相不可达'}
+  ongoing: {en: 'Raft has no majority: {nodes} are down or cannot reach each other', zh: 'Raft 凑不齐多数：{nodes} 停机或互相不可达'}
+  text:
+    en: 'For {time} the running nodes that reached each other were too few to elect a leader. An offline, an online and a change of weight need one.'
+    zh: '{time} 内运行中且互通的节点太少，无法选出 Leader。下线、上线和修改权重都依赖 Leader。'
+  advice:
+    - en: 'Bring back the node that is down, or repair the network between the others. Then repeat any offline that failed.'
+      zh: '请恢复已停机的节点，或修复其余节点之间的网络，然后重新执行失败的下线操作。'
+  afterwards: {en: 'Find out why the network failed while a node was down.', zh: '请查明为何在有节点停机期间网络也出现了故障。'}
 split:
   title: {en: '{nodes} were cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
   ongoing: {en: '{nodes} are cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}

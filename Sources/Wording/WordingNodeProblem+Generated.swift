@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `identityRefused`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `singleHostChanged`, `singlePortChanged`, `persistentAddressChanged`, `leaderless`, `neverLed`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `slowLink`, `repeatedCuts`, `unreliable`, `unreliableOrSlow`, `cutOffOrSlow`, `pausedOrUnreached`, `oneWayOrPort`, `host`, `downOrShutDown`, `startedFirst`, `startedLater`, `longCollectionOfG1`, `longCollectionOfParallel`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `identityRefused`, `identityApart`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `singleHostChanged`, `singlePortChanged`, `persistentAddressChanged`, `leaderless`, `neverLed`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `majorityApart`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `slowLink`, `repeatedCuts`, `unreliable`, `unreliableOrSlow`, `cutOffOrSlow`, `pausedOrUnreached`, `oneWayOrPort`, `host`, `downOrShutDown`, `startedFirst`, `startedLater`, `longCollectionOfG1`, `longCollectionOfParallel`, `unidentified` }
 
 extension WordingNodeProblem {
   func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, movedFrom: any MessageArgument, movedTo: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
@@ -44,13 +44,19 @@ title: Message(generated: Bilingual("All nodes lost each other at once", "所有
 text: Message(generated: Bilingual("For {time} no node reached any other, and all kept running.", "{time} 内各节点互相不可达，但都在运行。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Check what changed on all of them: the version, the server identity, the configuration or the firewall.", "请检查所有节点共同的变更：版本、服务端身份、配置或防火墙。"))])
     case .`identity`: return ProblemTexts(
-title: Message(generated: Bilingual("The nodes refuse each other since all run 3.x", "全部升级到 3.x 后，各节点互相拒绝")),
-text: Message(generated: Bilingual("Once all members run 3.x, they check the server identity of each other. Right after this check began, all requests between the nodes failed, for {time}.", "所有成员都是 3.x 后，节点之间会校验服务端身份。校验一开始，节点之间的请求即全部失败，持续 {time}。"), ["time": time.message]),
+title: Message(generated: Bilingual("{nodes} refuse each other because of their server identity", "{nodes} 因服务端身份不一致而互相拒绝"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} all requests between them failed. Nodes check the identity of each other with logins on, and always once all members run 3.x.", "{time} 内这些节点之间的请求全部失败。开启鉴权后节点之间会校验服务端身份；所有成员都是 3.x 后则始终校验。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.", "请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。"))])
     case .`identityRefused`: return ProblemTexts(
-title: Message(generated: Bilingual("The other nodes refuse the server identity of {nodes}", "其他节点拒绝了 {nodes} 的服务端身份"), ["nodes": nodes.message]),
+title: Message(generated: Bilingual("The other nodes refused the server identity of {nodes}", "其他节点曾拒绝 {nodes} 的服务端身份"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} followed no raft leader, so it got no offline state. Its peers answered, so the ports are open. From 3.2.4 on, raft checks the identity even with logins off.", "{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到上下线状态。对方有应答，说明端口是通的。3.2.4 起，即使未开启鉴权，Raft 也会校验服务端身份。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Give {nodes} the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value as the others, then restart it.", "请为 {nodes} 设置与其他节点相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启该节点。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Give {nodes} the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value as the others, then restart it.", "请为 {nodes} 设置与其他节点相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启该节点。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The other nodes refuse the server identity of {nodes}", "其他节点拒绝了 {nodes} 的服务端身份"), ["nodes": nodes.message]))
+    case .`identityApart`: return ProblemTexts(
+title: Message(generated: Bilingual("The other nodes refused the server identity of {nodes}", "其他节点曾拒绝 {nodes} 的服务端身份"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} and its peers refused each other's requests, so it got no changes and could not load the instances. They answered, so the network works.", "{time} 内 {nodes} 与其他节点互相拒绝请求，因此它收不到变更，也无法加载实例。对方有应答，说明网络是通的。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Give {nodes} the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value as the others, then restart it.", "请为 {nodes} 设置与其他节点相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启该节点。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The other nodes refuse the server identity of {nodes}", "其他节点拒绝了 {nodes} 的服务端身份"), ["nodes": nodes.message]))
     case .`slow`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow", "{nodes} 响应缓慢"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能 CPU 不足：每 3 秒一次的定时任务多次延迟。节点仍在运行。"), ["nodes": nodes.message, "time": time.message]),
@@ -370,6 +376,12 @@ text: Message(generated: Bilingual("For {time} too few nodes ran to elect a Raft
 advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。"))],
 ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]),
 followUp: Message(generated: Bilingual("Find out why {nodes} were down together, and keep more than half of the members running.", "请查明 {nodes} 为何同时停机，并始终保持半数以上的成员运行。"), ["nodes": nodes.message]))
+    case .`majorityApart`: return ProblemTexts(
+title: Message(generated: Bilingual("Raft had no majority: {nodes} were down or could not reach each other", "Raft 曾凑不齐多数：{nodes} 停机或互相不可达"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} the running nodes that reached each other were too few to elect a leader. An offline, an online and a change of weight need one.", "{time} 内运行中且互通的节点太少，无法选出 Leader。下线、上线和修改权重都依赖 Leader。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Bring back the node that is down, or repair the network between the others. Then repeat any offline that failed.", "请恢复已停机的节点，或修复其余节点之间的网络，然后重新执行失败的下线操作。"))],
+ongoingTitle: Message(generated: Bilingual("Raft has no majority: {nodes} are down or cannot reach each other", "Raft 凑不齐多数：{nodes} 停机或互相不可达"), ["nodes": nodes.message]),
+followUp: Message(generated: Bilingual("Find out why the network failed while a node was down.", "请查明为何在有节点停机期间网络也出现了故障。")))
     case .`split`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} were cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.", "{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在多数派一侧生效。"), ["nodes": nodes.message, "others": others.message, "time": time.message]),
@@ -498,6 +510,7 @@ advice: [Message(generated: Bilingual("Check the network between them, and wheth
     case .`allLinks`: return ProblemTexts()
     case .`identity`: return ProblemTexts()
     case .`identityRefused`: return ProblemTexts()
+    case .`identityApart`: return ProblemTexts()
     case .`slow`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
@@ -640,6 +653,7 @@ advice: [Message(generated: Bilingual("Find out why their network failed.", "请
     case .`splitByAnswers`: return ProblemTexts()
     case .`majoritySilent`: return ProblemTexts()
     case .`majorityLost`: return ProblemTexts()
+    case .`majorityApart`: return ProblemTexts()
     case .`split`: return ProblemTexts()
     case .`splitWithoutMajority`: return ProblemTexts()
     case .`splitOrPort`: return ProblemTexts()

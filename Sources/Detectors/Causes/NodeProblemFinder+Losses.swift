@@ -32,7 +32,7 @@ extension NodeProblemFinder {
       losses.removeAll { loss in
         group.contains { $0.from == loss.from && $0.to == loss.to && $0.began == loss.began }
       }
-      join(problem(of: group, unread: unread))
+      join(withLoggedReason(problem(of: group, unread: unread)))
     }
     addUnreadPeers(unread.compactMap { unexplained($0, needing: .distro) })
   }
@@ -55,9 +55,29 @@ extension NodeProblemFinder {
       signs[.checksIdentity] = true
       all.evidence.insert(contentsOf: checks, at: 0)
     }
-    append(concluded(all, from: signs))
+    append(withLoggedReason(concluded(all, from: signs)))
     losses.removeFirst(group.count)
     return true
+  }
+
+  /// Replaces a fault of the network, which only silence shows, if the nodes logged a refusal when it began.
+  ///
+  /// A refusal is an answer, so it also proves that the network works.
+  private func withLoggedReason(_ problem: NodeProblem) -> NodeProblem {
+    guard problem.definition.place == .network,
+      let refusal = refusals.borrowed.first(where: {
+        $0.affected.contains(where: problem.nodes.contains) && $0.ended >= problem.began
+          && $0.began <= problem.began + problem.tolerance.detection
+      })
+    else { return problem }
+    var one = NodeProblem(
+      kind: .unidentified, nodes: problem.nodes, began: problem.began, ended: problem.ended,
+      isOver: problem.isOver, verdict: .likely,
+      evidence: refusal.evidence.prefix(1) + problem.evidence)
+    var signs: NodeSigns = [.checksIdentity: true, .isMissed: true]
+    signs[.isOfAll] = problem.signs[.isOfAll]
+    one.port = problem.port
+    return concluded(one, from: signs)
   }
 
   /// The problem behind member losses that overlap in time; `unread` has the losses of peers that are not known as nodes.

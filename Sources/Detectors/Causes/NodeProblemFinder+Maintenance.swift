@@ -103,7 +103,7 @@ extension NodeProblemFinder {
       $0.isUnresponsive && !$0.hasLeft && $0.began < one.ended && one.began < $0.ended
     }
     return one.hasLeft
-      || !cluster.membership.leavesNoMajority(Set(away.flatMap(\.nodes)).count, at: one.began)
+      || !cluster.membership.leavesNoMajority(Set(away.flatMap(\.nodes)), at: one.began)
   }
 }
 

@@ -76,7 +76,7 @@ extension NodeProblemFinder {
     }
     let relevant = findings.borrowed.filter {
       [.memberFlapping, .syncFailed, .raftMemberMissing].contains($0.rule)
-        || $0.logged?.event == .raftExcluded || $0.isRefusedIdentity
+        || $0.logged?.event == .raftExcluded
     }
     // A node that is stuck for long can take the majority away from one that is stuck briefly.
     for run in runs.sorted(by: { Self.durationMs($0) > Self.durationMs($1) }) {
@@ -89,9 +89,7 @@ extension NodeProblemFinder {
       let signs = signs(of: node, during: one, relevant)
       // These have a problem of their own, if they last.
       guard signs[.isMissed] != true, signs[.isOutsideGroup] != true else { continue }
-      if let refusal = relevant.first(where: {
-        $0.isRefusedIdentity && $0.affected == [node] && one.overlaps($0)
-      }) {
+      if let refusal = refusals.first(where: { $0.affected == [node] && one.overlaps($0) }) {
         one.evidence.insert(contentsOf: refusal.evidence.prefix(1), at: 0)
         append(concluded(one, from: [.checksIdentity: true, .lacksLeader: true]))
         continue
@@ -259,6 +257,13 @@ extension NodeProblemFinder {
 }
 
 extension Finding {
-  /// True for an error in which a peer's raft refuses the server identity, which proves that its port is open.
-  fileprivate var isRefusedIdentity: Bool { logged?.cause == "reasons-network.raft-identity" }
+  /// True if a peer refuses the server identity, which proves that its port is open.
+  var isRefusedIdentity: Bool {
+    switch logged?.cause {
+    case "reasons-network.raft-identity": true
+    // In other logs the sender can be a client or a console.
+    case "reasons-login.identity-differs": [.nacosCluster, .protocolDistro].contains(opener?.log)
+    default: rule == .peersRefuse && verdict == .proved
+    }
+  }
 }

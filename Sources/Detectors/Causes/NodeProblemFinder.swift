@@ -35,6 +35,8 @@ package struct NodeProblemFinder {
   var raft: [Finding] = []
   /// The errors in which a server says what it lacks.
   var shortages: [Finding] = []
+  /// The findings in which a node says that a peer refused its server identity.
+  var refusals: [Finding] = []
   /// The long and the full garbage collections of each server.
   var collections: [NodeID: [GarbageCollection]] = [:]
 
@@ -54,7 +56,8 @@ package struct NodeProblemFinder {
       raft: findings.borrowed.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader },
       shortages: findings.borrowed.filter {
         $0.logged.map { $0.resource != nil && !$0.isFromApplication && !$0.isPasted } == true
-      }, collections: collections ?? cluster.garbageCollections.byNode)
+      }, refusals: findings.borrowed.filter { $0.isRefusedIdentity },
+      collections: collections ?? cluster.garbageCollections.byNode)
     // Each step sees only what the earlier ones leave unexplained, so a node's own evidence comes before the network.
     all.addMisconfigured(findings)
     all.addExclusions(findings)
@@ -67,8 +70,8 @@ package struct NodeProblemFinder {
     all.addSilences()
     all.addStallsBeforeLosses(findings)
     all.addShortages(of: [.files, .lookup, .disk], findings)
-    all.addLostMajorities()
     all.addMemberLosses()
+    all.addLostMajorities()
     all.extendFullHeaps()
     all.addShortages(of: [.database], findings)
     all.addClientLosses()
@@ -212,10 +215,16 @@ package struct NodeProblemFinder {
     }
     guard let first = lastFitting(where: { $0.blockage.explains([channel], at: finding.began) })
     else { return finding }
-    guard finding.ended > first.began, lastFitting(where: { $0.mayEnd(finding, [channel]) }) == nil
-    else { return nil }
+    guard finding.ended > first.began, !first.mayEnd(finding, [channel]) else { return nil }
     var remainder = finding
     remainder.began = max(finding.began, first.ended)
+    guard let last = lastFitting(where: { $0.mayEnd(finding, [channel]) }) else { return remainder }
+    // A node that is missed all the way from one restart to the next had a fault in between.
+    guard finding.rule == .memberFlapping,
+      let recovered = first.blockage.window(for: [channel])?.upperBound,
+      lastFitting(where: { $0.blockage.explains([channel], at: recovered + 1) }) == nil
+    else { return nil }
+    (remainder.ended, remainder.healed) = (min(finding.ended, last.began), true)
     return remainder
   }
 

@@ -166,9 +166,12 @@ struct MemberRules: EpisodeDetector {
         episodes.close(pair, minCount: .max)
       }
     }
-    // Without a list change the end of the failures is the only sign of health.
-    for (pair, episode, lost) in episodes.open.values
-    where !lost.byList && second - episode.last > maxGapMs {
+    for (pair, episode, lost) in episodes.open.values {
+      // Without a list change the end of the failures is the only sign of health.
+      let hasStoppedFailing = !lost.byList && second - episode.last > maxGapMs
+      // A new process begins with all members in its list, and logs no return of those that the old one had lost.
+      let hasRestarted = cluster.nodes[pair.node].processStart > episode.last
+      guard hasStoppedFailing || hasRestarted else { continue }
       episodes.open[pair]?.episode.healedAt = episode.last
       close(pair, lost)
     }

@@ -56,8 +56,8 @@ extension Facts.NodeProblem {
   fileprivate func continues(_ earlier: Self) -> Bool {
     let sharesNode = nodes.contains(where: earlier.nodes.contains)
     let isAfterRecovery = earlier.hasEnded(before: start - Tolerance.recovery)
-    // Maintenance of another node that has ended well is not the beginning of a failure.
-    if earlier.isPlanned, isAfterRecovery, !isOrderly, !isPlanned, !sharesNode { return false }
+    // A fault ends when the nodes reach each other again, and a later failure of another node has its own cause.
+    if isAfterRecovery, !isOrderly, !isPlanned, !sharesNode { return false }
     if repeats(earlier) { return true }
     if isRestartOfSingleServer || earlier.isRestartOfSingleServer { return kind == earlier.kind }
     let areBothShown = isShown && earlier.isShown

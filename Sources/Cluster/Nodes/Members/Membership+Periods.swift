@@ -59,9 +59,14 @@ extension Membership {
   }
 
   /// True if the others cannot elect a leader while so many members are away.
-  package func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
+  package func leavesNoMajority(
+    _ out: Set<NodeID>, brokenLinks: Set<Set<NodeID>> = [], at moment: Instant
+  ) -> Bool {
     let count = memberCount(at: moment)
+    let quorum = Quorum(
+      memberCount: count, runningCount: count - out.count,
+      brokenLinks: brokenLinks.filter(out.isDisjoint))
     // Two nodes are usually a part of a cluster whose list of members was not read.
-    return count > 2 && 2 * awayCount >= count
+    return count > 2 && !quorum.hasMajority
   }
 }

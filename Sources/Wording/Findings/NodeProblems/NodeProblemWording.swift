@@ -142,12 +142,12 @@ struct NodeProblemWording {
       details.isAccepted ? .instancesStayedAway : .instancesVanished
     case .clientsCut where details.others.isEmpty && !details.hasUnreadMembers: .allClientsCut
     case .majorityLost where isFromAnswers: .majoritySilent
+    case .majorityLost where problem.signs[.isMissed] == true: .majorityApart
     case .heapFull where problem.count < 2: .outOfMemory
     case .slow where problem.longestStallMs == 0: problem.longest > 0 ? .slowAndFelt : .slow
     case .slow where isAmbiguous: problem.lacksEarlierCollections ? .cpuOrEarlierHeap : .cpuOrHeap
     case .misconfigured where isFromAnswers: .memberListsDiffer
-    case .misconfigured where problem.cause == .identity:
-      problem.signs[.isOfAll] == true ? .identity : .identityRefused
+    case .misconfigured where problem.cause == .identity: identityTemplates
     case .misconfigured: .misconfigured
     case .portClosed where isFromAnswers: .raftBehind
     case .portClosed where isAmbiguous: .raftPortOrCut
@@ -176,6 +176,11 @@ struct NodeProblemWording {
   /// For a problem whose cause only a missing log could decide.
   private var undecidedTemplates: WordingNodeProblem {
     problem.candidates.contains(.pause) ? .pausedOrUnreached : .cutOffOrSlow
+  }
+
+  private var identityTemplates: WordingNodeProblem {
+    if problem.nodes.count > 1 { return .identity }
+    return problem.signs[.isMissed] == true ? .identityApart : .identityRefused
   }
 
   private var cutOffTemplates: WordingNodeProblem {
