@@ -199,7 +199,7 @@ let package = Package(
       "DetectorsTests", ["Scenarios", "Primitives", "Events", "Cluster", "Detectors", "Diagnosis"]),
     tests(
       "ExplainingTests", ["Primitives", "Input", "Events", "EmbeddedPatterns", "Explaining"]),
-    tests("DiagnosisTests", ["Samples"] + reporting),
+    tests("DiagnosisTests", ["Samples", "Scenarios"] + reporting),
     tests("LiveTests", ["Samples"] + reporting),
     tests("DocumentsTests", ["TestSupport", "Samples"] + reporting),
     tests("WordingTests", ["Samples", "EmbeddedPatterns"] + reporting),

@@ -114,14 +114,14 @@ Remedy.Step:
   retryIfMeant: {en: 'If it should be offline, try again.', zh: '若它应当下线，请重试。'}
   retryIfOneWasMeant: {en: 'If one of them should be offline, try again.', zh: '若其中某个应当下线，请重试。'}
   offlineAgain: {en: 'Take it offline again.', zh: '请再次下线。'}
-  offlineOrStop: {en: 'Take it offline in the console, or stop its client.', zh: '请在控制台将其下线，或停止其客户端。'}
+  offlineOrStop: {en: 'Take it offline in the console, and only then stop its client.', zh: '请在控制台将其下线，之后再停止其客户端。'}
   keepRunningAndRetry:
     en: 'It may still get calls, so keep it running if you can. {if cluster}Check the connections to {nodes}, then repeat the request through another node.{/}{if standalone}Repeat the request.{/}'
     zh: '它可能仍被调用，请尽量保持其运行。{if cluster}请检查通往 {nodes} 的连接，然后经其他节点重试。{/}{if standalone}请重试该请求。{/}'
   offlineOldCopy: {en: 'Take the instance offline, so that consumers stop calling it.', zh: '请将该实例下线，以免消费者继续调用。'}
   checkThenOffline:
-    en: 'If the console lists it, take it offline there, or stop its client.'
-    zh: '若控制台仍显示该实例，请在控制台下线，或停止其客户端。'
+    en: 'If the console lists it, take it offline there, and only then stop its client.'
+    zh: '若控制台仍显示该实例，请在控制台下线，之后再停止其客户端。'
   checkBeforeStop: {en: 'Check it in the console of {nodes} before you stop it.', zh: '停止它之前，请在 {nodes} 的控制台确认。'}
   offlineAgainIfUnwanted: {en: 'If it must not get traffic, take it offline again.', zh: '若该实例不应接收流量，请再次下线。'}
   retryWithCluster: {en: 'Repeat the request with its clusterName.', zh: '请加上它的 clusterName 重新发送请求。'}
@@ -135,7 +135,7 @@ Remedy.Step:
   checkEachList:
     en: '{if cluster}Check the list of each node, and take it offline again if one has it.{/}{if standalone}Check the list, and take it offline again if it is there.{/}'
     zh: '请检查{if cluster}每个节点的{/}列表，若仍有该实例，请再次下线。'
-  offlineInstead: {en: 'Take it offline instead of deleting it, or stop its client.', zh: '请改用下线而不是删除，或停止其客户端。'}
+  offlineInstead: {en: 'Take it offline instead of deleting it, and only then stop its client.', zh: '请改用下线而不是删除，之后再停止其客户端。'}
   putOnline:
     en: 'Put at least one of its instances online; "nacoscope status" lists them.'
     zh: '请至少将一个实例上线；可用“nacoscope status”查看实例列表。'
@@ -144,6 +144,9 @@ Remedy.Step:
     en: 'If any client still asks in {from}, it finds no instance: give it the same namespace as the service.'
     zh: '若仍有客户端在 {from} 中查询，它会找不到实例：请让它与该服务使用相同的命名空间。'
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
+  stopNow:
+    en: 'It is ephemeral, so it can be stopped now, in an orderly way. Calls can then fail until consumers refresh their cache.'
+    zh: '它是临时实例，现在可以正常停止。消费者刷新缓存之前，调用仍可能失败。'
   awaitNode:
     en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
     zh: '该实例可能仍有流量，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'

@@ -369,7 +369,8 @@ WordingSummary:
   checkHost: {en: 'check {host}, and start what should run there', zh: '检查 {host}，并启动应在其上运行的服务'}
   findOutHost: {en: 'unless this was planned, find out what happened on {host}', zh: '若非计划内操作，查明 {host} 上发生了什么'}
   keepRunning: {en: 'keep {what} running, and check {nodes}', zh: '先不要停止 {what}，并检查 {nodes}'}
-  offlineInstead: {en: 'take the instance offline instead of deleting it, or stop its client', zh: '改用下线而不是删除，或停止其客户端'}
+  stopNow: {en: 'stop {what} in an orderly way, since its removal still arrives', zh: '正常停止 {what}，其注销仍能同步'}
+  offlineInstead: {en: 'take the instance offline instead of deleting it, and only then stop its client', zh: '改用下线而不是删除，之后再停止其客户端'}
   repeatOffline: {en: 'repeat the failed offline of {what}', zh: '重新下线 {what}（上次未成功）'}
   offlineAgain: {en: 'take {what} offline again if it must not get traffic', zh: '若 {what} 不应接收流量，再次将其下线'}
   startService: {en: 'start {what} if it should run', zh: '若 {what} 应当运行，将其启动'}
@@ -1063,6 +1064,8 @@ WordingBriefHarm:
   empty: {en: '{count} {count|service|services} empty', zh: '{count} 个服务无可用实例'}
   stale: {en: '{count} {count|instance|instances} stale', zh: '{count} 个实例残留'}
   missing: {en: '{count} {count|instance|instances} missing', zh: '{count} 个实例缺失'}
+  oneStale: {en: '{what} stale', zh: '{what} 残留'}
+  oneMissing: {en: '{what} missing', zh: '{what} 缺失'}
   dropped: {en: '{count} {count|instance|instances} dropped', zh: '{count} 个实例被移除'}
 
 # Orderly stops.
@@ -1526,19 +1529,90 @@ WordingMilestone:
 
 # The Actions part of an incident.
 WordingStopgap:
-  stopProvider:
-    en: 'For now, stop a provider in an orderly way instead of taking it offline: its removal still arrives. Calls can fail until consumers refresh their cache.'
-    zh: '应急措施：不要依赖下线，改为正常停止提供者，注销仍能同步。消费者刷新缓存之前，调用仍可能失败。'
+  stopProviders:
+    en: 'For now, stop an ephemeral provider in an orderly way instead of taking it offline: its removal still arrives. Calls can fail until consumers refresh their cache. Keep a persistent one running.'
+    zh: '应急措施：对临时实例不要依赖下线，改为正常停止提供者，注销仍能同步。消费者刷新缓存之前，调用仍可能失败。持久实例请保持运行。'
+  keepProviders:
+    en: 'For now, keep {names|this provider|these providers} running until the repair: {names}. A removal may not reach every node either, and calls would then fail.'
+    zh: '应急措施：修复之前请保持这些提供者运行：{names}。注销也可能无法同步到所有节点，届时调用会失败。'
+  keepPersistent:
+    en: 'For now, keep {names|this persistent provider|these persistent providers} running until the repair: {names}. A removal needs Raft too, so {names|it|they} would stay listed, and calls would fail.'
+    zh: '应急措施：修复之前请保持这些持久实例运行：{names}。其注销同样依赖 Raft，停止后仍会留在列表中，调用会失败。'
   takeOffline:
     en: 'For now, take each stopped instance offline: that still reaches the running nodes. Put it online again when it restarts.'
     zh: '应急措施：将已停止的实例逐个下线，下线仍能同步到运行中的节点。实例重启后需重新上线。'
   stopNodes:
-    en: 'For now, stop {nodes}, so that clients move to the nodes that they still reach. Do not deploy for three minutes after that.'
-    zh: '应急措施：停止 {nodes}，让客户端切换到仍可访问的节点。此后三分钟内请勿发布。'
+    en: 'For now, {stop}, so that clients move to the nodes that they still reach.'
+    zh: '应急措施：{stop}，让客户端切换到仍可访问的节点。'
+  stopNodesAfterTest:
+    en: 'For now, test on {node} with {command}, then {stop} if the fault is still there. Clients then move to the other nodes.'
+    zh: '应急措施：先在 {node} 上用 {command} 测试，若故障仍在，则{stop}，让客户端切换到其他节点。'
+  stop: {en: 'stop {nodes}', zh: '停止 {nodes}'}
+  stopAndRemove:
+    en: 'stop {nodes} and remove {nodes|it|them} from cluster.conf'
+    zh: '停止 {nodes} 并将其移出 cluster.conf'
+  stoppedMemberHurts:
+    en: 'On Nacos {releases}, a stopped member in the cluster.conf of the others sets off bug #{issue}.'
+    zh: '在 Nacos {releases} 上，已停止的成员若仍在其他节点的 cluster.conf 中，会触发缺陷 #{issue}。'
+  noDeploys: {en: 'Do not deploy for three minutes after that.', zh: '此后三分钟内请勿发布。'}
+  noDeploysAndCheckOfflines:
+    en: 'For three minutes after that, do not deploy, and check that offline instances stay offline.'
+    zh: '此后三分钟内请勿发布，并确认已下线的实例仍保持下线。'
+  noneToSpare:
+    en: 'For now, only pause deployments. {out} {out|is|are} out too, so no stopgap is safe: Raft can spare no further node.'
+    zh: '应急措施：只能暂停发布。{out} 也已不可用，Raft 不能再少任何节点，因此没有安全的办法纠正列表。'
   pauseChanges: {en: 'For now, pause deployments: changes do not reach every node.', zh: '应急措施：暂停发布，因为变更无法同步到所有节点。'}
   wait: {en: 'For now, wait: the node is still loading the instances.', zh: '应急措施：请等待，该节点仍在加载实例。'}
-  nothing: {en: 'Nothing is known to correct the lists before the repair.', zh: '修复之前，没有已知的办法能纠正列表。'}
+  nothing: {en: 'No safe step is known that corrects the lists before the repair.', zh: '修复之前，没有已知的安全办法能纠正列表。'}
   address: {en: '{node} has the address {address}', zh: '{node} 的地址是 {address}'}
+
+# Whether the instance that the user asked about can be stopped.
+WordingDecision:
+  unlisted: {en: 'No node lists {address}, so it can be stopped now.', zh: '所有节点都已不返回 {address}，现在可以停止它。'}
+  gone: {en: 'No node lists {address} any more.', zh: '所有节点都已不再返回 {address}。'}
+  goneButListed:
+    en: '{address} has stopped, but {names} still {names|lists|list} it, so calls to it fail.'
+    zh: '{address} 已停止，但 {names} 仍返回该实例，因此对它的调用会失败。'
+  stopNow:
+    en: '{address} can be stopped now, in an orderly way: it is ephemeral, so its removal still arrives. Calls can then fail until consumers refresh their cache.'
+    zh: '现在可以正常停止 {address}：它是临时实例，注销仍能同步。消费者刷新缓存之前，调用仍可能失败。'
+  keepUntilOffline:
+    en: 'Keep {address} running until it has been taken offline and no node lists it.'
+    zh: '请保持 {address} 运行，直到它已下线且所有节点都不再返回它。'
+  keepUntilDropped:
+    en: 'Keep {address} running until {names} no longer {names|lists|list} it.'
+    zh: '请保持 {address} 运行，直到 {names} 不再返回该实例。'
+  keepUntilTime: {en: 'No node lists {address}, but keep it running until {time}.', zh: '所有节点都已不返回 {address}，但请保持其运行到 {time}。'}
+  keepUntilConfirmed:
+    en: 'Keep {address} running until "nacoscope status --expect offline" passes for it.'
+    zh: '请保持 {address} 运行，直到它通过“nacoscope status --expect offline”检查。'
+  failsUntilNoticed:
+    en: 'If it is stopped anyway, calls to it fail until the nodes and the consumers have dropped it.'
+    zh: '若仍要停止，在节点和消费者都移除它之前，对它的调用会失败。'
+  failsUntilRepair:
+    en: 'If it is stopped anyway, it can stay listed until the nodes are repaired, and calls to it fail.'
+    zh: '若仍要停止，它可能在节点修复之前一直留在列表中，对它的调用会失败。'
+  persistentFailsUntilRepair:
+    en: 'It is persistent: if it is stopped anyway, it stays listed until the nodes are repaired, and calls to it fail.'
+    zh: '它是持久实例：若仍要停止，它会在节点修复之前一直留在列表中，对它的调用会失败。'
+  oldCopyReturns:
+    en: 'If it is stopped anyway, the copy of its old connection is listed again, and calls to it fail.'
+    zh: '若仍要停止，其旧连接的副本会重新出现在列表中，对它的调用会失败。'
+  cachedCallsFail:
+    en: 'If it is stopped anyway, the calls of consumers with a cached list fail.'
+    zh: '若仍要停止，仍使用缓存列表的消费者会调用失败。'
+  mayFail:
+    en: 'These logs do not show every list: if it is stopped anyway, calls to it may fail.'
+    zh: '这些日志无法显示所有列表：若仍要停止，对它的调用可能失败。'
+  addCallersLogs:
+    en: 'Next step: if calls to it continue, check the caches of its callers, and add their logs.'
+    zh: '下一步：若它仍被调用，请检查调用方的缓存，并加入调用方的日志。'
+  checkCallers:
+    en: 'Next step: if calls to it continue, check the caches of its callers, and add the logs of any other caller.'
+    zh: '下一步：若它仍被调用，请检查调用方的缓存，并加入其他调用方的日志。'
+  subscribers:
+    en: '{count} {count|subscriber|subscribers} got the wrong list, so check {count|that application|these applications}: {names}.'
+    zh: '{count} 个订阅方收到过错误的列表，请检查这些应用：{names}。'
 
 WordingOverall:
   incidents: {en: 'There were {count} incidents', zh: '共发生 {count} 起故障'}
@@ -1701,7 +1775,7 @@ WordingCalls:
 Facts.FailedCalls.Step:
   deregisterFirst: {en: 'Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.', zh: '停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。'}
   checkCrash: {en: 'Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.', zh: '查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。'}
-  fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止进程。'}
+  fixNode: {en: 'Check the connection between {node} and the other nodes. In future deployments, stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。以后发布时，等所有节点都不再列出提供者后再停止进程。'}
   checkWayToNacos: {en: 'Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).', zh: '检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。'}
   waitForCache: {en: 'Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。'}
   waitForRibbon: {en: 'Take a provider offline 40 s before you stop it, or lower ribbon.ServerListRefreshInterval (default 30000 ms) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 ribbon.ServerListRefreshInterval（默认 30000 毫秒）。'}
@@ -1792,6 +1866,7 @@ WordingConnection:
 WordingHarm:
   stale: {en: 'Stale on {nodes} {time} ({period}): {why}.', zh: '残留在 {nodes} 上，{time}（{period}）：{why}。'}
   missing: {en: 'Missing on {nodes} {time} ({period}): {why}.', zh: '在 {nodes} 上缺失，{time}（{period}）：{why}。'}
+  failedRequest: {en: 'That request was sent at {time}: {place}', zh: '该请求发于 {time}：{place}'}
   cutShort: {en: 'Then the node stopped, or its logs show no more.', zh: '此后节点停止，或其日志不再显示该实例的状态。'}
   notShown: {en: 'For some of the time, the logs do not show what {nodes} listed.', zh: '部分时段内，日志无法显示 {nodes} 是否列出了它。'}
   deadHost:
@@ -1825,6 +1900,7 @@ WordingFate:
   offline: {en: '{count} offline instances', zh: '{count} 个已下线的实例'}
   stopped: {en: '{count} stopped instances', zh: '{count} 个已停止的实例'}
   withdrawn: {en: '{count} stopped or offline instances', zh: '{count} 个已停止或下线的实例'}
+  notWithdrawn: {en: '{count} instances whose offline or removal failed', zh: '{count} 个下线或注销失败的实例'}
   running: {en: '{count} running instances', zh: '{count} 个运行中的实例'}
   services: {en: '{count} services', zh: '{count} 个服务'}
   ofService: {en: '{who} of {name}', zh: '{name} 的 {who}'}
@@ -1832,6 +1908,10 @@ WordingFate:
   areStale: {en: '{who} are still listed {nodes}{time}', zh: '{who}目前仍残留{nodes}{time}'}
   wasStale: {en: '{who} stayed listed {nodes}{time} after its offline or stop', zh: '{who}下线或停止后曾残留{nodes}{time}'}
   isStale: {en: '{who} is stopped or offline, but still listed {nodes}{time}', zh: '{who}已停止或下线，目前仍残留{nodes}{time}'}
+  stayedAfterFailure: {en: '{who} stayed listed {nodes}{time}, because {failure}', zh: '{who}曾一直留{nodes}{time}，因为{failure}'}
+  staysAfterFailure: {en: '{who} is still listed {nodes}{time}, because {failure}', zh: '{who}目前仍留{nodes}{time}，因为{failure}'}
+  offlineFailed: {en: 'its offline failed ({status})', zh: '下线请求失败（{status}）'}
+  removalFailed: {en: 'its removal failed ({status})', zh: '注销请求失败（{status}）'}
   wereMissing: {en: '{who} were missing {nodes}{time}', zh: '{who}{nodes}缺失{time}'}
   areMissing: {en: '{who} are missing {nodes}{time}', zh: '{who}目前{nodes}缺失{time}'}
   wasMissing: {en: '{who} was running, but missing {nodes}{time}', zh: '{who}仍在运行，却{nodes}缺失{time}'}
@@ -1948,6 +2028,7 @@ WordingImpactTable:
   instances: {en: 'Instances', zh: '实例'}
   longest: {en: 'Longest', zh: '最长时间'}
   stale: {en: 'stopped or offline, but listed', zh: '已停止或下线，仍在列表中'}
+  requestFailed: {en: 'still listed after a failed request', zh: '请求失败，仍在列表中'}
   missing: {en: 'running, but missing', zh: '仍在运行，却缺失'}
   empty: {en: 'no healthy instance', zh: '无可用实例'}
   soFar: {en: '{time} so far', zh: '{time}（尚未结束）'}

@@ -46,6 +46,7 @@ extension ClusterState {
       requestReader.record(event)
     case .clientChange:
       prior.learnFromChange(&event)
+      storage.recordKind(ofClient: event)
       if let resumed = nodes[node].resumption(before: event.at) {
         loadedClients.append(event, since: resumed)
       }
@@ -67,6 +68,7 @@ extension ClusterState {
     case .clientRemove:
       guard !clients.removesNothing(&event) else { break }
       recordRegistration(.removed, ofClient: &event)
+      storage.recordKind(ofClient: event)
       let isDeregistration = prior.learnFromRemoval(&event, self)
       if servicesByClient[node].remove(event.client, event.service) {
         recordObservation(&event, .remove, service: event.service)

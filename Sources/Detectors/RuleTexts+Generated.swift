@@ -1200,7 +1200,7 @@ advice: [Bilingual("If it is still listed, repeat the operation when the nodes c
 "raft": RuleWords(
 title: Bilingual("{affected} listed {subject} again: its offline state was missing", "{affected} 缺少 {subject} 的下线状态，又列出了它"),
 text: Bilingual("{subject} was taken offline through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.", "{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又列出它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。"),
-advice: [Bilingual("Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still listed afterwards, take it offline again.", "在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍被列出，请再次下线。")]),],
+advice: [Bilingual("Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. Repair raft on {affected}. If the instance is still listed afterwards, take it offline again.", "在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。请先修复 {affected} 的 Raft；之后若仍被列出，请再次下线。")]),],
 falsePositives: [
 Bilingual("It looks the same if the line of a registration was lost, or is in a log that was not read.", "如果注册请求的日志已丢失，或位于未读取的日志中，看起来会完全相同。"),],
 limits: [:],

@@ -11,9 +11,18 @@ package struct Diagnosis {
   package let occurrences: [Incident]
   package let standingRisks: StandingRisks
   package let numbers: IncidentNumbers
+  /// That of the whole cluster, whatever a filter has selected.
+  package let plan: Plan
 
   package init(_ facts: Facts) {
+    self.init(facts, plan: facts.whole?.plan(for: facts) ?? Plan(facts))
+  }
+
+  init(_ facts: Facts, plan: Plan) {
+    var facts = facts
+    if plan.step != nil { facts.unresolvedIssues = facts.unresolvedIssues.map(plan.aligned) }
     self.facts = facts
+    self.plan = plan
     tasks = TaskList(facts).tasks
     let grouping = IncidentGrouping(facts, tasks: tasks)
     incidents = grouping.incidents

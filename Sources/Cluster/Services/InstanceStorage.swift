@@ -15,6 +15,8 @@ package final class InstanceStorage {
   private var addedByList: Set<UInt64> = []
   /// Instances that were registered as persistent, and not as ephemeral since.
   private var persistent: Set<InstanceID> = []
+  /// Whether the clients of each service are ephemeral; from 2.0 on a service has only one kind.
+  package private(set) var hasEphemeralClients = IDMap<ServiceID, Bool>()
 
   init(names: SymbolTable) { self.names = names }
 
@@ -159,6 +161,11 @@ package final class InstanceStorage {
       .compactMap { names.knownInstance($0, address) }
   }
 
+  func recordKind(ofClient event: borrowing Event) {
+    guard !event.service.isNone, !event.client.isNone else { return }
+    hasEphemeralClients[event.service] = !names.isPersistent(event.client)
+  }
+
   func recordPersistence(_ instance: InstanceID, _ isPersistent: Bool) {
     if isPersistent {
       persistent.insert(instance)
@@ -170,7 +177,6 @@ package final class InstanceStorage {
   /// True if the instance was last registered as persistent.
   ///
   /// A request to remove an ephemeral instance then has no effect on it.
-  /// True if the instance was last registered as persistent.
   package func isPersistent(_ instance: InstanceID) -> Bool { persistent.contains(instance) }
 
   /// True if any node lists the instance as ephemeral 1.x data.

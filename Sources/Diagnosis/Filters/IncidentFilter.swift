@@ -49,6 +49,6 @@ extension Diagnosis {
     part.registry = facts.registry
     part.applications = facts.applications
     part.wrongListings = facts.wrongListings.filter { !$0.operations.isEmpty }
-    return Diagnosis(part)
+    return Diagnosis(part, plan: plan)
   }
 }

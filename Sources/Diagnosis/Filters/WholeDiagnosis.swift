@@ -12,9 +12,11 @@ struct WholeDiagnosis: Sendable {
   let departures: [Int: HostDeparture]
   /// The ids of all its node problems, findings and issues; the members' answers can add others later.
   private let judgedIDs: Set<String>
+  private let plan: Plan
 
   init(_ diagnosis: Diagnosis) {
     numbers = diagnosis.numbers
+    plan = diagnosis.plan
     taskIDs = Set(diagnosis.tasks.map(\.id))
     let all = diagnosis.occurrences.enumerated()
     occurrences = Dictionary(
@@ -27,6 +29,11 @@ struct WholeDiagnosis: Sendable {
   func occurrence(of id: String?) -> Int? { id.flatMap { occurrences[$0] } }
 
   func hasJudged(_ id: String) -> Bool { judgedIDs.contains(id) }
+
+  /// Nil if the members' answers have added a problem that the plan does not know.
+  func plan(for facts: Facts) -> Plan? {
+    facts.nodeProblems.allSatisfy { $0.isOver || hasJudged($0.id) } ? plan : nil
+  }
 
   func includes(_ task: Diagnosis.Task) -> Bool {
     !hasAllCauses || taskIDs.contains(task.id) || !hasJudged(task.id)

@@ -54,7 +54,7 @@ extension FactsBuilder {
   /// The node's release, or that of another node if its own logs do not name one.
   func version(of id: NodeID) -> ServerVersion? {
     (facts.nodes.filter { $0.id == node(id) } + facts.nodes).lazy
-      .compactMap { $0.version.flatMap { ServerVersion($0.value.unredacted) } }.first
+      .compactMap(\.serverVersion).first
   }
 
   /// Nil if only applications were read.

@@ -155,6 +155,12 @@ package final class FactsBuilder {
     facts.retriedClicks = unresolvedIssues(shown.retriedClicks, shown.problems)
     facts.wrongListings = wrongListings(shown.rows, of: table, index)
     addMissingInstances(shown.problems)
+    let services =
+      shown.issues.map(\.subject.service) + shown.records.map(\.key.service)
+      + shown.rows.map { table.rows[$0.row].key.service }
+    for service in Set(services) where !service.isNone {
+      facts.isEphemeral[subject(service: service)] = cluster.storage.hasEphemeralClients[service]
+    }
   }
 
   // MARK: selecting

@@ -84,6 +84,10 @@ extension Facts {
 extension Facts {
   /// True if the last release of some node has the behaviour.
   package func hasNode(with fact: VersionFact) -> Bool {
-    nodes.contains { $0.version.flatMap { ServerVersion($0.value.unredacted) }?.has(fact) == true }
+    nodes.contains { $0.serverVersion?.has(fact) == true }
   }
+}
+
+extension Facts.Node {
+  var serverVersion: ServerVersion? { version.flatMap { ServerVersion($0.value.unredacted) } }
 }

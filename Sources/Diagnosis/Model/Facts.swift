@@ -50,6 +50,10 @@ package struct Facts: Sendable {
   package var timelines: [Timeline] = []
   /// In order of start time.
   package var wrongListings: [WrongListing] = []
+  /// Whether the instances of a service are ephemeral, for the services with an issue, a wrong listing or a timeline.
+  ///
+  /// A service is absent if no line shows its kind.
+  var isEphemeral: [Subject: Bool] = [:]
   /// The applications that hold lists or made failed calls.
   package var consumers: [Consumer] = []
   /// The present state of the instances, if it was asked for.

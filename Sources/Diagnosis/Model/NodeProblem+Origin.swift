@@ -11,7 +11,7 @@ extension Facts.NodeProblem {
   /// The signs and circumstances of a problem, whether logs or the answers of the members show it.
   package struct Details: Sendable {
     /// A connection that fails, for a test from one node.
-    package struct Probe: Sendable {
+    package struct Probe: Sendable, Equatable {
       package let from: InputText
       package let command: InputText
     }
@@ -72,6 +72,15 @@ extension Facts.NodeProblem {
       details.problem.longestStallMs > 0, candidates.isEmpty
     else { return min(verdict, limit) }
     return .proved
+  }
+
+  /// The problem without the test of its connection.
+  package var withoutProbe: Self {
+    guard case .observed(var details) = origin else { return self }
+    details.probe = nil
+    var problem = self
+    problem.origin = .observed(details)
+    return problem
   }
 
   /// True if nothing is to be learnt from an outage that is over: a first start, a departure or an orderly restart.

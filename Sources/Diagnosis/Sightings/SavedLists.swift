@@ -130,9 +130,7 @@ struct SavedLists {
     var decisive: [InputText: Sighting] = [:]
     for (list, entry) in zip(lists, entries)
     where !predatesLogs(list) && !list.isAmbiguous(about: row.subject) {
-      let version = facts.nodes.first { $0.id == list.node }?.version.flatMap {
-        ServerVersion($0.value.unredacted)
-      }
+      let version = facts.nodes.first { $0.id == list.node }?.serverVersion
       guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster, version: version)
       else {
         guard row.nodes[list.node]?.state.isListed == nil else { continue }

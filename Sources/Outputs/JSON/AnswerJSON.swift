@@ -72,6 +72,15 @@ package enum AnswerJSON {
       // The summary stays whole for longer than the other texts.
       json.member("summary", summary?.text.plainText.clipped(to: 2 * limits.text))
       json.member("logs", text(answer.header))
+      if let decision = wording.decision {
+        let subscribers = Array(decision.subscribers.prefix(limits.text / 8))
+        json.object("decision", decision) { json, decision in
+          json.member("canStop", decision.canStop)
+          json.member("text", text(PlanWording(wording: wording).text(of: decision)))
+          json.member("subscribers", subscribers)
+          json.member("moreSubscribers", decision.subscribers.count - subscribers.count)
+        }
+      }
       json.objects("tasks", Array(tasks.prefix(limits.tasks))) { json, task in
         json.member("certain", task.0)
         write(task.1, to: &json)

@@ -69,6 +69,7 @@ extension JSONWriter {
     if let shutdown = facts.shutdown { member("shutdown", at: shutdown) }
     objects("open", facts.unresolvedIssues) { $0.unresolvedIssue($1) }
     objects("tasks", diagnosis.withoutKnown.tasks) { $0.task($1, of: facts) }
+    decision(of: diagnosis)
     objects("timelines", facts.timelines) { $0.timeline($1) }
     objects("sync", facts.sync) { $0.syncRow($1) }
     objects("visibilityDelays", SyncDelays(diagnosis).allNodes) { json, delay in
@@ -129,6 +130,23 @@ extension JSONWriter {
     endObject()
     endLine()
     try write(drain())
+  }
+
+  private mutating func decision(of diagnosis: Diagnosis) {
+    guard diagnosis.facts.askedName != nil else { return }
+    let wording = Wording(diagnosis, redactor.options)
+    guard let decision = wording.decision else { return }
+    object("decision", decision) { json, decision in
+      json.member("address", decision.address)
+      json.member("canStop", decision.canStop)
+      json.object("text", wording) { json, wording in
+        for language in Language.allCases {
+          let text = PlanWording(wording: wording.translated(to: language)).text(of: decision)
+          json.member(language.rawValue, text.plainText)
+        }
+      }
+      json.member("subscribers", decision.subscribers)
+    }
   }
 
   /// The number of cited records loaded per batch; each batch decompresses files from their start.

@@ -4,7 +4,7 @@ import Primitives
 package struct ShortAnswerText {
   /// The number of lines that the text is shortened to; a command counts as one.
   ///
-  /// Only further tasks, the lines of an excerpt, late sync and heartbeats, the findings of `--only`, the incidents and the exit status come on top.
+  /// Only further tasks, the decision about an instance, the lines of an excerpt, late sync and heartbeats, the findings of `--only`, the incidents and the exit status come on top.
   static let maxLines = 14
   /// The same for an answer that opens with the summary of an incident.
   private static let maxLinesWithLead = 18
@@ -72,7 +72,9 @@ package struct ShortAnswerText {
     var lines = head(answer)
     // The closing sentence would be about past events, which the findings of `--only` replace.
     if !answer.askedFindings.entries.isEmpty { answer.closing = RichText() }
-    let room = (answer.lead == nil ? Self.maxLines : Self.maxLinesWithLead) - lines.count
+    let room =
+      (answer.lead == nil ? Self.maxLines : Self.maxLinesWithLead) - lines.count
+      + wrapped(answer.decisionLines).count
     var limits = limits(for: answer, room: room)
     if mixesIncidents(answer, limits) {
       answer.parts.removeAll { $0.title == .happened }
@@ -126,7 +128,7 @@ package struct ShortAnswerText {
 
   /// The cause, the life of what was asked about, a line for each kind of harm, and the story.
   private func summary(of answer: ShortAnswer, _ limits: DisplayLimits) -> [String] {
-    guard let lead = answer.lead else { return wrapped(answer.subjectLines) }
+    guard let lead = answer.lead else { return wrapped(answer.subjectLines + answer.decisionLines) }
     let labels = lead.harms.map { writer.line(.toned(words($0.kind), .trouble)) }
     let column = width(of: HarmKind.allCases.map(words.text)) + 2
     let harms = zip(labels, lead.harms).flatMap { label, line in
@@ -139,7 +141,8 @@ package struct ShortAnswerText {
       Sentences.wordCount(lines.joined(separator: " ")) <= Self.maxWordsBeforeStep
     }
     let isBrief = isShort(harms + account)
-    let step = wrapped([isBrief ? lead.step : lead.earlyStep].filter { !$0.isEmpty })
+    let ofIncident = isBrief || !answer.decisionLines.isEmpty ? lead.step : lead.earlyStep
+    let step = wrapped(answer.decisionLines + [ofIncident].filter { !$0.isEmpty })
     let parts =
       isBrief
       ? [harms, account, step] : isShort(harms) ? [harms, step, account] : [step, harms, account]

@@ -100,11 +100,22 @@ struct InstanceLives: SectionBuilder {
     let nodes = wording.enumeration(rows.map(\.node))
     let period = wording.period(rows.interval, isOver: rows[0].isOver)
     let time = wording.lasting(rows.byNode.map(\.milliseconds))
-    let why = rows[0].mechanism
-    let text = words(
+    let harm = HarmWording(wording)
+    let why =
+      rows[0].mechanism == .requestFailed ? harm.failure(behind: rows) : words(rows[0].mechanism)
+    var text = words(
       rows[0].kind == .stale
         ? WordingHarm.stale(nodes: nodes, period: period, time: time, why: why)
         : .missing(nodes: nodes, period: period, time: time, why: why))
+    if let request = harm.rejectedRequest(behind: rows),
+      let line = facts.evidence.read(Array(request.evidence.prefix(1))).first
+    {
+      let place = words.code("\(line.file):\(line.line)")
+      text +=
+        words.gap
+        + words(
+          WordingHarm.failedRequest(place: place, time: clock.secondIfKnown(request.began) ?? "–"))
+    }
     return rows[0].isCutShort ? text + words.gap + words(WordingHarm.cutShort) : text
   }
 

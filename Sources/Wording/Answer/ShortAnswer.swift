@@ -129,6 +129,9 @@ package final class ShortAnswer {
   package private(set) lazy var subjectLines =
     InstanceLives(wording).lines + builder.leadingConsumerLines()
 
+  /// Whether the instance that the user has asked about can be stopped, and which applications to check.
+  package private(set) lazy var decisionLines = PlanWording(wording).decisionLines
+
   /// A line on the changes that were late; nil if there were none.
   package private(set) lazy var lateSync = QuestionFlags(wording).lateSync
   /// A line on heartbeats after an offline; nil if there were none.

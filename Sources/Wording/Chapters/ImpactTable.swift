@@ -31,7 +31,7 @@ struct ImpactTable: IncidentPart {
       switch kind {
       case .empty: .empty
       case .missing: .missing
-      default: .stale
+      default: harm.hasOnly(.requestFailed) ? .requestFailed : .stale
       }
     let longest = RoundedDuration(atLeastOneSecond: harm.longestMs)
     let mayGrow = !harm.isOver && harm.ongoing.longestMs == harm.longestMs

@@ -89,7 +89,9 @@ package struct PostMortem: WordingClient {
 
   /// Missing input and active filters, which a reader must know before trusting the rest.
   package var caveats: [DocumentBlock] {
-    let all = (answer.scope + answer.subjectLines + answer.caveats + ScopeNotes(wording).limits())
+    let all =
+      (answer.scope + answer.subjectLines + answer.decisionLines + answer.caveats
+      + ScopeNotes(wording).limits())
       .filter { !$0.isEmpty }
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }

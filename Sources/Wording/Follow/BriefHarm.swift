@@ -24,9 +24,17 @@ struct BriefHarm: IncidentPart {
     ]
   }
 
+  /// The instance that is wrong now or, once all is over, was.
+  private func name(ofOnly kind: Facts.WrongListing.Kind) -> RichText {
+    let rows = incident.harm.of(kind).rows.preferring { !$0.isOver }
+    return rows.first.map { wording.instanceName($0.subject) } ?? words(WordingNote.someInstance)
+  }
+
   private func summary(of counts: ArraySlice<(kind: HarmKind, count: Int)>) -> RichText {
     let parts = counts.map { kind, count -> WordingBriefHarm in
       switch kind {
+      case .stale where count == 1: .oneStale(what: name(ofOnly: .stale))
+      case .missing where count == 1: .oneMissing(what: name(ofOnly: .missing))
       case .calls: .calls(count: count)
       case .empty: .empty(count: count)
       case .stale: .stale(count: count)

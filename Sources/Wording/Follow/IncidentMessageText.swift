@@ -214,10 +214,10 @@ struct IncidentMessageText: WordingClient {
     {
       return words(WordingSummary.next(step: step))
     }
-    if let builder, [.nodeProblem, .hostLeft, .operation].contains(builder.incident.kind) {
+    if let builder, isAboutTitle(builder.incident) {
       // A message has room for one step, and while lists are wrong the stopgap matters more.
-      let isHarming = !builder.incident.harm.isOver
-      let hasStopgap = isHarming && Stopgap(builder.incident, in: facts) != .nothing
+      let corrects = PlanWording(wording).step(for: builder.incident)?.isHelpless == false
+      let hasStopgap = corrects && !builder.incident.harm.isOver
       let steps = [hasStopgap ? builder.stopgap : nil, builder.nextStep(), builder.safeToDeploy]
         .compactMap(\.self)
       if steps.contains(where: { !$0.isEmpty }) { return steps.joined(separator: words.gap) }
@@ -231,6 +231,15 @@ struct IncidentMessageText: WordingClient {
     else { return RichText() }
     let rest = Sentences.split(formatted: wording.localized(advice)).dropFirst()
     return ([words(WordingSummary.next(step: first))] + rest).joined(separator: words.gap)
+  }
+
+  /// Whether the next step of the incident is about what the title names, and not about another of its findings.
+  private func isAboutTitle(_ incident: Incident) -> Bool {
+    switch incident.kind {
+    case .nodeProblem, .hostLeft: true
+    case .operation: change.lead.subject.isNamed
+    case .failedCalls, .emptyService, .loggedError, .other: false
+    }
   }
 
   /// The bug behind what a node problem has broken; the advice of a finding names its own.

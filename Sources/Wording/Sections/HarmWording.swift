@@ -88,6 +88,7 @@ struct HarmWording: SectionBuilder {
     case _ where count == 1: return wording.instanceName(first.subject)
     case .missing: return say(.running(count: count))
     default:
+      if harm.hasOnly(.requestFailed) { return say(.notWithdrawn(count: count)) }
       if harm.hasOnly(.offlineNotReceived) { return say(.offline(count: count)) }
       if harm.hasOnly(.oldConnection, .deadConnection) { return say(.stopped(count: count)) }
       return say(.withdrawn(count: count))
@@ -105,11 +106,29 @@ struct HarmWording: SectionBuilder {
     case (.missing, true, false): .isMissing(nodes: nodes, time: time, who: who)
     case (.missing, false, true): .wereMissing(nodes: nodes, time: time, who: who)
     case (.missing, false, false): .areMissing(nodes: nodes, time: time, who: who)
+    case (.stale, true, let isOver) where fate.harm.hasOnly(.requestFailed):
+      (isOver ? WordingFate.stayedAfterFailure : WordingFate.staysAfterFailure)(
+        failure(behind: fate.harm.rows), nodes, time, who)
     case (_, true, true): .wasStale(nodes: nodes, time: time, who: who)
     case (_, true, false): .isStale(nodes: nodes, time: time, who: who)
     case (_, false, true): .wereStale(nodes: nodes, time: time, who: who)
     case (_, false, false): .areStale(nodes: nodes, time: time, who: who)
     }
+  }
+
+  /// The request that got an error, and so left these rows of one instance.
+  func rejectedRequest(behind rows: [Facts.WrongListing]) -> Facts.Operation? {
+    guard let row = rows.first, row.mechanism == .requestFailed else { return nil }
+    return facts.operations.borrowed.first { $0.isRejected && row.operations.contains($0.id) }
+  }
+
+  /// A clause such as "its offline failed (500)".
+  func failure(behind rows: [Facts.WrongListing]) -> RichText {
+    guard let request = rejectedRequest(behind: rows), let status = request.status else {
+      return words(Facts.WrongListing.Mechanism.requestFailed)
+    }
+    let isOffline = request.guess.kind == .offline
+    return say(isOffline ? .offlineFailed(status: status) : .removalFailed(status: status))
   }
 
   /// The longest time, marked as a minimum if the logs do not show its end.

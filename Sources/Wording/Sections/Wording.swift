@@ -17,6 +17,7 @@ package final class Wording {
   var summaries: [Int: IncidentSummary] = [:]
   private(set) lazy var standaloneFindings = facts.standaloneFindings
   private(set) lazy var verdict = diagnosis.verdict(on: .history)
+  package private(set) lazy var decision = StopDecision(diagnosis)
   private(set) lazy var syncDelays = SyncDelays(diagnosis)
   private(set) lazy var heartbeatsAfterOffline = HeartbeatsAfterOffline(diagnosis)
 
@@ -47,7 +48,7 @@ package final class Wording {
       variants: allFacts.templateVariants)
   }
 
-  func translated(to language: Language) -> Wording {
+  package func translated(to language: Language) -> Wording {
     var options = options
     options.language = language
     return Wording(diagnosis, of: allFacts, index, options)

@@ -5,19 +5,7 @@ extension IncidentSummaryBuilder {
   var urgentTask: Diagnosis.Task? { incident.tasks.first { $0.isCertain || $0.isAboutOperation } }
 
   /// What stops the harm until the repair is done, with its cost.
-  var stopgap: RichText? {
-    guard let stopgap = Stopgap(incident, in: facts) else { return nil }
-    let text: WordingStopgap =
-      switch stopgap {
-      case .stopProvider: .stopProvider
-      case .takeOffline: .takeOffline
-      case .stopNodes(let nodes): .stopNodes(nodes: NameList(nodes))
-      case .pauseChanges: .pauseChanges
-      case .wait: .wait
-      case .nothing: .nothing
-      }
-    return words(text)
-  }
+  var stopgap: RichText? { PlanWording(wording).step(for: incident).map(PlanWording(wording).text) }
 
   /// The addresses of the nodes that an ongoing problem blames, unless their names say them.
   var addresses: RichText? {
@@ -47,8 +35,11 @@ extension IncidentSummaryBuilder {
     {
       steps.append(step)
     }
+    // Once no node lists the instance that was asked about, the next step is about its callers.
+    let isFollowUp = isDone || incident.isOver && wording.decision?.isUpToCallers == true
     let opening =
-      isDone ? words(WordingVerdict.followUp(step: first)) + words.stop : say(.next(step: first))
+      isFollowUp
+      ? words(WordingVerdict.followUp(step: first)) + words.stop : say(.next(step: first))
     return ([opening] + steps.dropFirst().map { say(.thenNext(step: $0)) })
       .joined(separator: words.gap)
   }
@@ -90,7 +81,7 @@ extension IncidentSummaryBuilder {
     switch task.source {
     case .open(let issue): step(for: issue)
     case .nodeProblem(let problem): step(for: problem)
-    case .finding(let finding): step(for: finding)
+    case .finding(let finding): naming(finding.subject, in: step(for: finding))
     }
   }
 
@@ -118,24 +109,28 @@ extension IncidentSummaryBuilder {
 
   func step(for issue: Facts.UnresolvedIssue) -> RichText? {
     let what = name(issue.subject)
-    if issue.isLag {
+    if issue.isLag, !issue.canBeStopped {
       let step = hasRaftOutage ? WordingSummary.checkRaftPort : WordingSummary.keepRunning
       return say(step(NameList(issue.nodes), what))
     }
     let kind = incident.operations.first { $0.id == issue.operation }?.kind
     switch (issue.reason, kind) {
-    case (.registeredAgain, .delete), (.withoutEffect, .delete): return say(.offlineInstead)
+    case _ where issue.canBeStopped: return say(.stopNow(what: what))
+    case (.registeredAgain, .delete), (.withoutEffect, .delete):
+      return naming(issue.subject, in: say(.offlineInstead))
     case (.failed, .offline) where !incident.nodeProblems.isEmpty:
       return say(.repeatOffline(what: what))
     case (.registeredAgain, .offline), (.undone, .offline), (.updated, _):
       return say(.offlineAgain(what: what))
     case (.lost, _), (.vanished, _), (.deregistered, _): return say(.startService(what: what))
-    default:
-      // Among totals, "the instance" of the advice would refer to nothing.
-      let step = firstSentence(of: issue.advice.first)
-      guard isWidespread, issue.subject.isNamed else { return step }
-      return step.map { say(.stepFor(step: $0, what: what)) }
+    default: return naming(issue.subject, in: firstSentence(of: issue.advice.first))
     }
+  }
+
+  /// After totals or the title of a node problem, "it" and "the instance" would refer to nothing.
+  private func naming(_ subject: Facts.Subject, in step: RichText?) -> RichText? {
+    guard isWidespread || incident.mainProblem != nil, subject.isNamed else { return step }
+    return step.map { say(.stepFor(step: $0, what: name(subject))) }
   }
 
   private func step(for finding: Facts.Finding) -> RichText? {

@@ -173,7 +173,10 @@ extension IncidentSummaryBuilder {
   }
 
   private var firstOpenRequest: Facts.UnresolvedIssue? {
-    let requests = incident.unresolvedIssues.lazy.filter { $0.operation != nil }
+    // The story of one instance has no room for a click that may have been about another.
+    let requests = incident.unresolvedIssues.filter {
+      $0.operation != nil && (!$0.isUnnamed || wording.decision == nil)
+    }
     // The lines on the harm count these instances, and the tasks name them.
     return isWidespread ? nil : requests.first
   }

@@ -12,11 +12,23 @@ package struct Remedy: Sendable, Hashable {
     case askSender, retryIfMeant, retryIfOneWasMeant
     // Nodes that must be repaired first.
     case awaitNode, awaitRaft, awaitRepair
+    // What `Plan` puts in place of a step that keeps the provider running.
+    case stopNow
     // Empty services.
     case putOnline, start, alignNamespace
     // Saved lists.
     case findCause, askTogether, checkRealHealth, stopOrDisable, compareLists
     case enableInstance, raiseWeight, checkProbe, checkHeartbeats, compareNames
+
+    /// True if the provider is to run until no node lists it.
+    var keepsProviderRunning: Bool {
+      switch self {
+      case .awaitNode, .awaitRaft, .awaitRepair, .keepRunningAndRetry, .checkBeforeStop,
+        .offlineInstead, .offlineOrStop, .checkThenOffline:
+        true
+      default: false
+      }
+    }
   }
 
   package internal(set) var step: Step

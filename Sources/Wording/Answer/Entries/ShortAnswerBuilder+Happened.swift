@@ -29,7 +29,10 @@ extension ShortAnswerBuilder {
   /// A rolling restart, a repeated problem of one node, and a problem of many nodes are each one entry.
   func entries(ofProblems problems: [Facts.NodeProblem]) -> [Entry] {
     let statements = StatementBuilder(wording)
-    return NodeProblemGroup.of(problems).map { group in
+    // The plan tests a node before it stops it, and a test after that would fail.
+    let plan = wording.diagnosis.plan
+    let isTested = plan.test != nil && lead.flatMap { plan.step(for: $0.incident) } != nil
+    return NodeProblemGroup.of(isTested ? problems.map(\.withoutProbe) : problems).map { group in
       let first = group.first
       // Ongoing problems all report the same missing instances.
       let isCounted = lead?.harms.contains { $0.kind == .missing } == true
