@@ -25,6 +25,7 @@ MAX_CHAPTER_LINES = 80
 _KINDS = {
     "no healthy instance": "empty",
     "stopped or offline, but listed": "stale",
+    "still listed after a failed request": "stale",
     "running, but missing": "missing",
 }
 _TABLE = re.compile(r"^\| Service \| What \|.*\n.*\n((?:\|.*\n)+)", re.M)

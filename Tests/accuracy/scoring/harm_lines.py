@@ -39,7 +39,7 @@ Gravity = tuple[bool, bool, int]
 _NODES = r"(?:all nodes|some nodes|node\d+(?:(?:, | and | or )node\d+)*)"
 _TIME = rf"(?: (?P<broken>on and off )?for (?P<time>(?:about |[\d mins]+ to )?{LENGTH}))?"
 _PREDICATES = {
-    "stale": r"stayed listed|(?P<now>are|is stopped or offline, but) still listed",
+    "stale": r"stayed listed|(?P<now>are|is|is stopped or offline, but) still listed",
     "missing": r"(?:were|was running, but|(?P<now>are|is running, but)) missing",
     "empty": r"(?:had|(?P<now>has|have)) no healthy instance",
 }
@@ -48,6 +48,7 @@ _LINES = {
         rf"(?:^|(?<=\. ))(?P<who>(?:(?!\. ).)+?) (?:{predicate}) "
         rf"(?:on (?P<nodes>{_NODES})|\((?P<sides>\d+ on [^)]+)\))"
         rf"{_TIME}(?: \(since (?P<since>{CLOCK})\))?(?: after its offline or stop)?"
+        r"(?:, because its \w+ failed \(\d+\))?"
         r"(?:: (?P<names>.+?))?\.(?= |$)"
         r"(?: (?P<others>(?:So \w+ \d+ more|\d+ more \w+ \w+ affected earlier).*?)\.)?"
         rf"(?: Longest: (?P<minimum>at least )?(?P<longest>{LENGTH}) \((?P<service>.+) on (?P<where>{_NODES})\)\.)?"
@@ -56,7 +57,10 @@ _LINES = {
 }
 _MORE = r"(?P<count>\d+) more (?:instance|service)s?"
 _OTHERS = re.compile(rf"So (?:did|was|were) {_MORE} on (?P<nodes>{_NODES}){_TIME}")
-_WHO = re.compile(r"(?P<count>\d+) (?:services|[a-z ]+ instances)(?: of (?P<service>.+))?")
+_WHO = re.compile(
+    r"(?P<count>\d+) (?:services|[a-z ]+ instances|instances whose offline or removal failed)"
+    r"(?: of (?P<service>.+))?"
+)
 _ADDRESS = re.compile(r"(?P<ip>\d+(?:\.\d+){3})(?::(?P<port>\d+))?(?: \((?P<service>.+)\))?")
 _CALLS = re.compile(r"(?:At least )?\d+ calls? ")
 

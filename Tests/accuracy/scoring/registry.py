@@ -2,7 +2,7 @@
 
 from . import (
     agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
-    habits, harm, holes, interrupted, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, present_state,
+    habits, harm, holes, interrupted, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, plans, present_state,
     questions, releases, replay, report, same_answer, short_answer, since, stepped_replay, tables, traps,
     unhealthy, unread, without, wrapped,
 )
@@ -28,6 +28,8 @@ SCORERS: dict[str, Scorer] = {
     "episodes": episodes.score,
     "followed-step": followed_step.score,
     "episode-messages": followed_messages.score,
+    "plans": plans.score,
+    "plan-messages": plans.score_messages,
     "outages": outages.score,
     "without": without.score,
     "parts": parts.score,

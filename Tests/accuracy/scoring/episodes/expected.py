@@ -48,5 +48,9 @@ EXPECTED = {
         r"9848|clients? .{0,60}(all|every|any) node|(all|every) .{0,40}clients?", ("clients-cut",)
     ),
     "names_fail": Expected(r"resolve|DNS|unknown host", ("down", "maintenance", "name-lookup")),
+    "stop_providers_behind": Expected(r"7848", ("port-closed",)),
+    "stop_cut_node": Expected(r"cut off|down|stopped", ("cut-off", "down")),
+    "cut_while_down": Expected(r"majority|quorum", ("down", "link", "majority-lost")),
+    "wrong_identity": Expected(r"identity", ("down", "misconfigured")),
     "clock_step": Expected(r"clock", ("clock-step",), is_lasting=True),
 }
