@@ -1910,8 +1910,9 @@ WordingFate:
   isStale: {en: '{who} is stopped or offline, but still listed {nodes}{time}', zh: '{who}已停止或下线，目前仍残留{nodes}{time}'}
   stayedAfterFailure: {en: '{who} stayed listed {nodes}{time}, because {failure}', zh: '{who}曾一直留{nodes}{time}，因为{failure}'}
   staysAfterFailure: {en: '{who} is still listed {nodes}{time}, because {failure}', zh: '{who}目前仍留{nodes}{time}，因为{failure}'}
-  offlineFailed: {en: 'its offline failed ({status})', zh: '下线请求失败（{status}）'}
-  removalFailed: {en: 'its removal failed ({status})', zh: '注销请求失败（{status}）'}
+  offlineFailed: {en: 'its offline failed', zh: '下线请求失败'}
+  removalFailed: {en: 'its removal failed', zh: '注销请求失败'}
+  withStatus: {en: '{failure} ({status})', zh: '{failure}（{status}）'}
   wereMissing: {en: '{who} were missing {nodes}{time}', zh: '{who}{nodes}缺失{time}'}
   areMissing: {en: '{who} are missing {nodes}{time}', zh: '{who}目前{nodes}缺失{time}'}
   wasMissing: {en: '{who} was running, but missing {nodes}{time}', zh: '{who}仍在运行，却{nodes}缺失{time}'}

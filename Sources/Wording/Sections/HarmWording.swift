@@ -107,8 +107,9 @@ struct HarmWording: SectionBuilder {
     case (.missing, false, true): .wereMissing(nodes: nodes, time: time, who: who)
     case (.missing, false, false): .areMissing(nodes: nodes, time: time, who: who)
     case (.stale, true, let isOver) where fate.harm.hasOnly(.requestFailed):
+      // While it lasts, its task has the status.
       (isOver ? WordingFate.stayedAfterFailure : WordingFate.staysAfterFailure)(
-        failure(behind: fate.harm.rows), nodes, time, who)
+        failure(behind: fate.harm.rows, hasStatus: isOver), nodes, time, who)
     case (_, true, true): .wasStale(nodes: nodes, time: time, who: who)
     case (_, true, false): .isStale(nodes: nodes, time: time, who: who)
     case (_, false, true): .wereStale(nodes: nodes, time: time, who: who)
@@ -123,12 +124,12 @@ struct HarmWording: SectionBuilder {
   }
 
   /// A clause such as "its offline failed (500)".
-  func failure(behind rows: [Facts.WrongListing]) -> RichText {
+  func failure(behind rows: [Facts.WrongListing], hasStatus: Bool = true) -> RichText {
     guard let request = rejectedRequest(behind: rows), let status = request.status else {
       return words(Facts.WrongListing.Mechanism.requestFailed)
     }
-    let isOffline = request.guess.kind == .offline
-    return say(isOffline ? .offlineFailed(status: status) : .removalFailed(status: status))
+    let failure = say(request.guess.kind == .offline ? .offlineFailed : .removalFailed)
+    return hasStatus ? say(.withStatus(failure: failure, status: status)) : failure
   }
 
   /// The longest time, marked as a minimum if the logs do not show its end.

@@ -48,7 +48,7 @@ _LINES = {
         rf"(?:^|(?<=\. ))(?P<who>(?:(?!\. ).)+?) (?:{predicate}) "
         rf"(?:on (?P<nodes>{_NODES})|\((?P<sides>\d+ on [^)]+)\))"
         rf"{_TIME}(?: \(since (?P<since>{CLOCK})\))?(?: after its offline or stop)?"
-        r"(?:, because its \w+ failed \(\d+\))?"
+        r"(?:, because its \w+ failed(?: \(\d+\))?)?"
         r"(?:: (?P<names>.+?))?\.(?= |$)"
         r"(?: (?P<others>(?:So \w+ \d+ more|\d+ more \w+ \w+ affected earlier).*?)\.)?"
         rf"(?: Longest: (?P<minimum>at least )?(?P<longest>{LENGTH}) \((?P<service>.+) on (?P<where>{_NODES})\)\.)?"
