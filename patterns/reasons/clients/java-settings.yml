@@ -364,8 +364,8 @@ patterns:
         fields: {name: 'health'}
       - line: 'No mapping for GET /actuator/info'
         fields: {name: 'info'}
-      - line: 'NoResourceFoundException: No static resource actuator/prometheus.'
-        fields: {name: 'prometheus'}
+      - line: 'NoResourceFoundException: No static resource actuator/metrics.'
+        fields: {name: 'metrics'}
     refuses:
       - '{"status":503,"error":"Service Unavailable","path":"/nacos/actuator/health"}'
       - 'No endpoint GET /nacos/actuator/heapdump.'
@@ -384,6 +384,10 @@ patterns:
         fields: {name: 'heapdump'}
       - line: '{"status":404,"error":"Not Found","path":"/nacos/actuator/env"}'
         fields: {name: 'env'}
+      - line: 'No mapping for GET /actuator/configprops'
+        fields: {name: 'configprops'}
+      - line: 'NoResourceFoundException: No static resource actuator/threaddump.'
+        fields: {name: 'threaddump'}
   - id: reasons-client.prometheus-list-off
     before: [reasons-client.prometheus-list-login, reasons-java-web.no-handler]
     says: {en: 'the service discovery for Prometheus is not switched on in Nacos', zh: 'Nacos 未开启 Prometheus 服务发现'}
