@@ -20,11 +20,12 @@ extension RunOptions {
         return true
       }
     }
-    for path in found.nodes.flatMap(\.confFiles) + found.registries {
-      mask.learnHosts(in: SmallFile.bytes(of: path)?[...] ?? [])
+    let memberLists = found.nodes.flatMap(\.confFiles).compactMap(SmallFile.bytes)
+    for bytes in memberLists + found.registries.compactMap(SmallFile.bytes) {
+      mask.learnHosts(in: bytes[...])
     }
     // A member needs no port in cluster.conf.
-    let members = found.nodes.flatMap(\.confFiles).compactMap(SmallFile.bytes).flatMap {
+    let members = memberLists.flatMap {
       String(decoding: $0, as: UTF8.self).split(whereSeparator: \.isNewline).map(String.init)
     }
     let writers = streams.flatMap(\.files).compactMap(\.writerName)

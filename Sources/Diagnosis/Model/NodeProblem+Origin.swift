@@ -11,7 +11,7 @@ extension Facts.NodeProblem {
   /// The signs and circumstances of a problem, whether logs or the answers of the members show it.
   package struct Details: Sendable {
     /// A connection that fails, for a test from one node.
-    package struct Probe: Sendable, Equatable {
+    package struct Probe: Sendable {
       package let from: InputText
       package let command: InputText
     }
@@ -64,11 +64,16 @@ extension Facts.NodeProblem {
     }
   }
 
+  /// Nil in a stored report.
+  package var details: Details? { if case .observed(let details) = origin { details } else { nil } }
+
+  var observed: NodeProblem? { details?.problem }
+
   /// The doubt that a statement about the problem must add, given one of its own.
   ///
   /// A lack of CPU is always inferred from stalls, so its name already says "probably".
   package func verdictOfSentence(atMost limit: Certainty = .proved) -> Certainty {
-    guard case .observed(let details) = origin, details.problem.cause == .cpu, kind == .slow,
+    guard let details, details.problem.cause == .cpu, kind == .slow,
       details.problem.longestStallMs > 0, candidates.isEmpty
     else { return min(verdict, limit) }
     return .proved
@@ -76,7 +81,7 @@ extension Facts.NodeProblem {
 
   /// The problem without the test of its connection.
   package var withoutProbe: Self {
-    guard case .observed(var details) = origin else { return self }
+    guard var details else { return self }
     details.probe = nil
     var problem = self
     problem.origin = .observed(details)

@@ -69,10 +69,7 @@ extension Facts {
     /// True if the node was shut down cleanly and started again.
     package var isRestart: Bool { isOrderly && isOver && !hasLeft }
 
-    var isRestartOfSingleServer: Bool {
-      guard case .observed(let details) = origin else { return false }
-      return details.problem.isRestartOfSingleServer
-    }
+    var isRestartOfSingleServer: Bool { observed?.isRestartOfSingleServer == true }
 
     /// The channels that the problem blocked, and when.
     package var blockage: Blockage {

@@ -3,7 +3,7 @@ import Detectors
 import Events
 import Primitives
 
-/// What the problems of all incidents have left of the cluster when the logs end, and so which steps are safe.
+/// The members and channels that still work when the logs end, which decide whether a step is safe.
 struct ClusterCondition: Sendable {
   /// The members that do not run, or whose logs no longer show that they do.
   private var away: Set<InputText> = []
@@ -18,7 +18,7 @@ struct ClusterCondition: Sendable {
   private var lacksDatabase = false
   private var blocksRaft = false
   private let isV1: Bool
-  private let isEphemeral: [Facts.Subject: Bool]
+  private let isEphemeralByService: [Facts.Subject: Bool]
 
   /// True if some running node does not get the registrations and removals of ephemeral instances.
   private(set) var blocksDistro = false
@@ -35,7 +35,7 @@ struct ClusterCondition: Sendable {
     members = Set(facts.nodes.map(\.id)).subtracting(left)
     memberCount = ongoing.map(\.memberCount).reduce(members.count, max)
     isV1 = facts.scope.writers.contains(where: \.isV1)
-    isEphemeral = facts.isEphemeral
+    isEphemeralByService = facts.isEphemeral
     bugOfStoppedMember =
       facts.bug(behind: .syncBehind, .retries) ?? facts.bug(behind: .ownerUnreachable)
     bugOfMovedClients = facts.bug(behind: .offlineRecordExpired)
@@ -46,7 +46,7 @@ struct ClusterCondition: Sendable {
       !blocksDistro && facts.hasAllMembers && (away.isEmpty || bugOfStoppedMember == nil)
       && !facts.malfunctions.contains(where: \.breaksChanges) && !facts.mayHoldOldCopies
       && !facts.wrongListings.borrowed.contains {
-        $0.isKeptAfterStop && kind(of: $0.subject) != false
+        $0.isKeptAfterStop && isEphemeral($0.subject) != false
       }
   }
 
@@ -67,8 +67,8 @@ struct ClusterCondition: Sendable {
   }
 
   /// Whether an instance is ephemeral; nil if no line shows that.
-  func kind(of subject: Facts.Subject) -> Bool? {
-    subject.ephemeral == false ? false : isEphemeral[subject.serviceOnly]
+  func isEphemeral(_ subject: Facts.Subject) -> Bool? {
+    subject.ephemeral == false ? false : isEphemeralByService[subject.serviceOnly]
   }
 
   /// True if an offline hides an instance on every running node.
@@ -132,11 +132,6 @@ extension Facts {
 }
 
 extension Facts.NodeProblem {
-  /// Nil in a stored report.
-  var observed: NodeProblem? {
-    if case .observed(let details) = origin { details.problem } else { nil }
-  }
-
   fileprivate var isBrokenLink: Bool { nodes.count == 2 && (kind == .link || kind == .lossy) }
 }
 

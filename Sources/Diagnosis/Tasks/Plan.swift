@@ -3,7 +3,7 @@ package import Detectors
 import Events
 package import Primitives
 
-/// What stops the harm of the node problems that go on, until they are repaired.
+/// The stopgap that limits the harm of all ongoing node problems until they are repaired.
 ///
 /// There is one for the whole cluster, because a step that is safe for one problem can be fatal beside another.
 /// docs/contributing/tasks.md has the evidence for each step.
@@ -62,7 +62,7 @@ package struct Plan: Sendable {
       step = own.compactMap(\.step).preferring { !$0.isHelpless }.first
     } else if let nodes = cluster.nodesToStop(for: toStop) {
       step = .stopNodes(nodes)
-      test = toStop.lazy.compactMap(\.probe).first
+      test = toStop.lazy.compactMap(\.details?.probe).first
     } else {
       step = .nothing(out: cluster.out(besides: toStop.flatMap(\.nodes)))
     }
@@ -84,7 +84,7 @@ package struct Plan: Sendable {
   }
 
   private func removalArrives(of subject: Facts.Subject) -> Bool {
-    cluster.carriesRemovals && cluster.kind(of: subject) == true
+    cluster.carriesRemovals && cluster.isEphemeral(subject) == true
   }
 
   /// The issue with the step that agrees with the plan.
@@ -95,7 +95,7 @@ package struct Plan: Sendable {
     return issue
   }
 
-  /// What would stop the worst harm of one problem; whether nodes can be spared depends on the others too.
+  /// The step against the worst harm of one problem, before checking that the cluster can spare its nodes.
   private func ownStep(for problem: Facts.NodeProblem, _ harm: Harm, _ facts: Facts) -> Step? {
     let mechanisms = harm.byMechanism.compactMap { $0.first?.mechanism }
     let isRaftOnly = problem.observed?.isRaftOnly == true && cluster.blocksOnlyOfflines
@@ -122,7 +122,7 @@ package struct Plan: Sendable {
     let harmed = waiting + harm.of(.stale).instances.map { $0[0].subject }
     let kept = harmed.filter { !removalArrives(of: $0) }
     guard !kept.isEmpty else { return cluster.carriesRemovals ? .stopProviders : .pauseChanges }
-    let persistent = kept.filter { cluster.kind(of: $0) == false }
+    let persistent = kept.filter { cluster.isEphemeral($0) == false }
     return .keepProviders(
       kept.map(\.instanceOnly).distinct, persistent: persistent.map(\.instanceOnly).distinct)
   }
@@ -135,10 +135,6 @@ extension Facts.NodeProblem {
       return false
     }
     return observed?.blocksChanges == true || kind == .clientsCut
-  }
-
-  fileprivate var probe: Details.Probe? {
-    if case .observed(let details) = origin { details.probe } else { nil }
   }
 
   /// The rows that it caused, and those that began with it and belong to none of the other `ongoing` problems.

@@ -26,7 +26,7 @@ package struct StopDecision {
     case confirmed
   }
 
-  /// What happens if it is stopped before that.
+  /// The consequence of stopping the instance before the condition holds.
   package enum Risk: Equatable {
     case untilNoticed, untilRepair, untilRepairIfPersistent, oldCopy, cachedLists, unknown
   }
@@ -99,7 +99,7 @@ private struct Instance {
     }
     let subjects = rows.map(\.subject) + facts.unresolvedIssues.map(\.subject)
     let isPersistent = subjects.contains {
-      $0.mayHave(address: address) && plan.cluster.kind(of: $0) == false
+      $0.mayHave(address: address) && plan.cluster.isEphemeral($0) == false
     }
     return .keep(
       until: condition, otherwise: isPersistent ? .untilRepairIfPersistent : .untilRepair)
@@ -115,7 +115,7 @@ private struct Instance {
     facts.timelines.filter { $0.subject.mayHave(address: address) }
   }
 
-  /// What the provider of each service did last; an operator's requests say nothing about that.
+  /// The last action of each service's provider, ignoring the requests of operators.
   private var lastStages: Set<ProviderLife.Stage.Kind?> {
     Set(
       timelines.map { $0.events.last { ![.offline, .online, .deleted].contains($0.kind) }?.kind })

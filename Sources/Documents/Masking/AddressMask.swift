@@ -201,7 +201,3 @@ extension AddressMask {
       + String(hash >> (64 - 5 * Self.shortName), radix: 32, width: Self.shortName)
   }
 }
-
-extension ArraySlice<UInt8> {
-  var lowercased: [UInt8] { map { $0.isLetter ? $0 | 0x20 : $0 } }
-}

@@ -139,12 +139,10 @@ extension JSONWriter {
     object("decision", decision) { json, decision in
       json.member("address", decision.address)
       json.member("canStop", decision.canStop)
-      json.object("text", wording) { json, wording in
-        for language in Language.allCases {
-          let text = PlanWording(wording: wording.translated(to: language)).text(of: decision)
-          json.member(language.rawValue, text.plainText)
-        }
+      let text = Bilingual {
+        PlanWording(wording: wording.translated(to: $0)).text(of: decision).plainText
       }
+      json.member("text", text)
       json.member("subscribers", decision.subscribers)
     }
   }

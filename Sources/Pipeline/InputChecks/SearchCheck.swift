@@ -80,17 +80,13 @@ enum SearchCheck {
           if ![.warn, .error, .fatal].contains(record.level) { hasRoutineLevel = true }
           let line = batch.buffer[Int(record.bytes.start)..<Int(record.message.end)]
           // Log platforms ignore the case.
-          let text = Self.lowercased(line)
+          let text = line.lowercased
           terms = (terms ?? Self.terms(in: line)).filter { term in
-            text.contains(Self.lowercased(term.utf8))
+            text.contains(ArraySlice(term.utf8).lowercased)
           }
         }
         return batch.records.isEmpty
       }
-    }
-
-    private static func lowercased(_ bytes: some Sequence<UInt8>) -> [UInt8] {
-      bytes.map { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) ? $0 | 0x20 : $0 }
     }
 
     /// The addresses and words of a line, the longest first.

@@ -278,3 +278,8 @@ extension ArraySlice<UInt8> {
 
   package func holds(_ text: StaticString) -> Bool { ByteSearch.find(text, in: span) != nil }
 }
+
+extension ArraySlice<UInt8> {
+  /// The bytes with their ASCII letters in lower case.
+  package var lowercased: [UInt8] { map { $0.isLetter ? $0 | 0x20 : $0 } }
+}

@@ -52,9 +52,9 @@ struct KeyWords {
   }
 
   var isBareKey: Bool { words.count == 1 && Self.keys.contains(words[0].bytes) }
-  var endWithKindOfKey: Bool { words.last.map { Self.kindsOfKeys.contains($0.bytes) } == true }
+  var endsWithKindOfKey: Bool { words.last.map { Self.kindsOfKeys.contains($0.bytes) } == true }
 
-  var nameSecret: Bool {
+  var namesSecret: Bool {
     guard let last = words.last, !Self.attributes.contains(last.bytes) else { return false }
     if words.contains(where: { Self.secrets.contains($0.bytes) }) { return true }
     return words.indices.dropFirst().contains { index in

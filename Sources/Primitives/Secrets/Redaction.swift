@@ -92,7 +92,7 @@ struct PackedKeySuffix: ExpressibleByStringLiteral {
   /// Adds a byte at the end.
   mutating func append(_ byte: UInt8) {
     guard byte != UInt8(ascii: "_"), byte != UInt8(ascii: "-") else { return }
-    bytes = bytes << 8 | UInt128(byte &- 0x41 < 26 ? byte | 0x20 : byte)
+    bytes = bytes << 8 | UInt128(byte.isUppercase ? byte | 0x20 : byte)
     mask = mask << 8 | 0xFF
   }
 

@@ -63,10 +63,10 @@ extension SecretSearch {
     // In `group@@name` it is a service.
     if key.start > 0, bytes[key.start - 1] == UInt8(ascii: "@") { return false }
     let words = KeyWords(bytes[key.text])
-    guard words.isBareKey else { return words.nameSecret }
+    guard words.isBareKey else { return words.namesSecret }
     if let indentation = indentation(of: key), indentation > 0 { return true }
     let before = bytes[max(0, key.start - SecretSearch.longestGap)..<key.start]
-    return KeyWords(before).endWithKindOfKey
+    return KeyWords(before).endsWithKindOfKey
   }
 
   /// False for a colon that follows a class or precedes a number: `TokenException: expired`, `token-service:8080`.

@@ -185,7 +185,7 @@ extension SecretSearch {
     var before: UInt8 = 0
     for byte in word {
       let isDigit = byte.isDigit
-      let isGreat = byte &- 0x41 < 26
+      let isGreat = byte.isUppercase
       let wasDigit = before.isDigit
       if isDigit && before.isLetter || wasDigit && byte.isLetter {
         changes += 1

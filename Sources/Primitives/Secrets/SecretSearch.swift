@@ -66,7 +66,7 @@ struct SecretSearch {
     return word.withUTF8Buffer { word in
       for j in 0..<word.count {
         let byte = bytes[i + j]
-        let small = byte &- 0x41 < 26 ? byte | 0x20 : byte
+        let small = byte.isUppercase ? byte | 0x20 : byte
         if unsafe small != word[j] { return false }
       }
       return true
@@ -151,7 +151,7 @@ extension SecretSearch {
     let end = end(i) { $0.isTokenCharacter && $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: ".") }
     let line = bytes[i..<end]
     return line.count >= 60 && (end == bytes.count || bytes[end] <= 0x20)
-      && line.contains { $0 &- 0x41 < 26 } && line.contains { $0 &- 0x61 < 26 } ? i..<end : nil
+      && line.contains(where: \.isUppercase) && line.contains { $0 &- 0x61 < 26 } ? i..<end : nil
   }
 
   /// The password of `mysql -ppassword`.

@@ -44,6 +44,9 @@ package struct NodeTimeFormatter: Sendable {
     return RichText(own: text.count > 4 ? String(text.dropLast(4)) : text)
   }
 
+  /// The same for the end of a wait, which must not be shown too early.
+  package func roundedUp(_ at: Int64) -> RichText { second(at + 999) }
+
   /// Formats an interval as `07:12:45 – 07:13:50`.
   ///
   /// The end has a date if it is on another day.

@@ -4,8 +4,11 @@ extension IncidentSummaryBuilder {
   /// The task that comes before the step against a node problem's cause.
   var urgentTask: Diagnosis.Task? { incident.tasks.first { $0.isCertain || $0.isAboutOperation } }
 
-  /// What stops the harm until the repair is done, with its cost.
-  var stopgap: RichText? { PlanWording(wording).step(for: incident).map(PlanWording(wording).text) }
+  /// The step of the plan, if it is for this incident.
+  var stopgap: RichText? {
+    let plan = PlanWording(wording)
+    return plan.step(for: incident).map(plan.text)
+  }
 
   /// The addresses of the nodes that an ongoing problem blames, unless their names say them.
   var addresses: RichText? {

@@ -16,7 +16,7 @@ package struct PlanWording: SectionBuilder {
     plan.step(for: incident).flatMap { $0.isAboutProviders && wording.decision != nil ? nil : $0 }
   }
 
-  /// What stops the harm until the repair is done, with its cost.
+  /// The advice for a step, with its side effects.
   func text(of step: Plan.Step) -> RichText {
     switch step {
     case .stopProviders: say(.stopProviders)
@@ -86,7 +86,7 @@ package struct PlanWording: SectionBuilder {
     switch condition {
     case .takenOffline: .keepUntilOffline(address: address)
     case .droppedBy(let names): .keepUntilDropped(address: address, names: NameList(names))
-    case .time(let time): .keepUntilTime(address: address, time: clock.second(time + 999))
+    case .time(let time): .keepUntilTime(address: address, time: clock.roundedUp(time))
     case .confirmed: .keepUntilConfirmed(address: address)
     }
   }

@@ -87,7 +87,7 @@ struct DeployCheckWording {
   }
 
   private func roundedUp(_ milliseconds: Int64) -> Message {
-    Message(NodeTimeFormatter(facts).second(milliseconds + 999).plainText)
+    Message(NodeTimeFormatter(facts).roundedUp(milliseconds).plainText)
   }
 
   private func list(_ names: [InputText]) -> Message { StatusVerdict.list(names) }

@@ -124,7 +124,7 @@ package struct StatusDocument: WordingClient {
   }
 
   private func noteOnCalls(until: Int64) -> WordingStatusTable {
-    let roundedUp = clock.second(until + 999)
+    let roundedUp = clock.roundedUp(until)
     if let now = status.at, until <= now { return .callsEnded(time: roundedUp) }
     return verdict.isPolled ? .pollsUntil(time: roundedUp) : .callsUntil(time: roundedUp)
   }

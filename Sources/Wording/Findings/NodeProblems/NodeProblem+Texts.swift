@@ -1,10 +1,7 @@
 import Primitives
 
 extension Facts.NodeProblem {
-  private var wording: NodeProblemWording? {
-    guard case .observed(let details) = origin else { return nil }
-    return NodeProblemWording(details: details)
-  }
+  private var wording: NodeProblemWording? { details.map { NodeProblemWording(details: $0) } }
 
   /// The texts, which are made on each call; a stored report has its own.
   package var texts: ProblemTexts { wording?.texts ?? ProblemTexts() }
