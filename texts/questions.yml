@@ -111,6 +111,7 @@ WordingDelay:
     zh: '有 {count} 次变更是否延迟取决于 {nodes} 的时钟：其偏差不确定，或可能在日志期间发生过变化。'
   never: {en: '{nodes}, never arrived', zh: '{nodes}，始终未到达'}
   stillMissing: {en: '{nodes}, still missing', zh: '{nodes}，仍未到达'}
+  withTime: {en: '{nodes} ({time})', zh: '{nodes}（{time}）'}
   incident: {en: 'Incident {number}', zh: '故障 {number}'}
   noIncident: {en: 'Outside any incident', zh: '不属于任何故障'}
   because: {en: '{cause}, so {effect}', zh: '{cause}，因此{effect}'}
@@ -158,17 +159,16 @@ WordingBeats:
     en: 'The instance stayed listed on some node after {count} {count|offline or removal|offlines or removals}.'
     zh: '{count} 次下线或注销之后，实例仍留在某个节点的列表中。'
   stillRun: {en: '{count} {count|client still runs|clients still run} while offline.', zh: '{count} 个客户端已下线但仍在运行。'}
-  noSelectedRequest: {en: 'No offline or removal matches the filters.', zh: '没有符合筛选条件的下线或注销。'}
   backAfterStop:
-    en: 'It was listed again after {time}, when it registered after a stop.'
-    zh: '它停止后重新注册，于 {time}后再次出现在列表中。'
+    en: 'Its client stopped, and it was listed again {time} after the request.'
+    zh: '其客户端已停止，但请求 {time}后它又出现在列表中。'
+  backFor: {en: 'It was back for {time}.', zh: '重新出现持续了 {time}。'}
   listedOnAndOff: {en: 'It stayed listed on {nodes} for {time}, on and off.', zh: '在 {nodes} 的列表中断续残留了 {time}。'}
   followed:
     en: 'Heartbeats followed {count} {count|offline or removal|offlines or removals}.'
     zh: '{count} 次下线或注销之后仍有心跳。'
   harmless: {en: 'They brought no instance back.', zh: '没有实例因此重新出现。'}
   absent: {en: 'No heartbeat was found after an offline or removal.', zh: '未发现下线或注销之后的心跳。'}
-  noRequest: {en: 'The logs show no offline or removal.', zh: '日志中没有下线或注销。'}
   incomplete: {en: 'The logs are incomplete.', zh: '日志不完整。'}
   unseen: {en: 'Heartbeats cannot be seen in this input.', zh: '无法从输入中看到心跳。'}
   connections:

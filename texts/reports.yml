@@ -1450,6 +1450,7 @@ WordingMilestone:
   downEnds: {en: '{nodes} {nodes|is|are} up again', zh: '{nodes} 重新启动完成'}
   slow: {en: '{nodes} {nodes|slows|slow} down', zh: '{nodes} 开始变慢'}
   slowEnds: {en: '{nodes} {nodes|runs|run} at normal speed again', zh: '{nodes} 恢复正常速度'}
+  heapEnds: {en: 'the last sign of a full heap on {nodes}', zh: '{nodes} 最后一次出现堆内存已满的迹象'}
   logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一份日志中断'}
   logHoleEnds: {en: '{nodes} {nodes|writes|write} that log again', zh: '{nodes} 恢复写入该日志'}
   misconfigured: {en: 'the settings of {nodes} conflict with the cluster', zh: '{nodes} 的配置与集群不符'}
@@ -2012,6 +2013,9 @@ WordingMechanismCause:
   heartbeatsLost:
     en: 'HTTP heartbeats did not reach the node that checked them. Nacos then calls an instance unhealthy after 15 s, and removes it after 30 s.'
     zh: 'HTTP 心跳没有到达负责检查的节点。此时 Nacos 会在 15 秒后将实例标为不健康，30 秒后将其移除。'
+  clockJumped:
+    en: 'The clock of a node was set forward, so the last heartbeats looked too old to it.'
+    zh: '某个节点的时钟被向前调整，最后的心跳在它看来已经过期。'
   connectionLost:
     en: 'The providers lost their gRPC connections. Nacos removes an instance with its connection, until the client has registered again.'
     zh: '提供者的 gRPC 连接中断。连接断开时 Nacos 会移除其实例，直到客户端重新注册。'

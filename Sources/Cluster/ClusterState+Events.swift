@@ -111,7 +111,8 @@ extension ClusterState {
     case .logLevelChanged: mutedLogs.record(event, names)
     // From 2.0 on, datums are only a late copy.
     case .datumHealthy where !nodes[node].isV1(at: event.at),
-      .datumUnhealthy where !nodes[node].isV1(at: event.at):
+      .datumUnhealthy where !nodes[node].isV1(at: event.at),
+      .unhealthy where event.isCopiedMark && !nodes[node].isV1(at: event.at):
       break
     case .healthy, .datumHealthy: recordRegistration(.healthy, of: event.instance, &event)
     case .unhealthy, .datumUnhealthy: recordRegistration(.unhealthy, of: event.instance, &event)

@@ -6,7 +6,6 @@ package import Primitives
 /// It is built only from events, in time order, and never looks ahead. It owns the parts and passes the events on to them;
 /// questions go to the part that knows the answer.
 package final class ClusterState {
-
   package let names: SymbolTable
   /// The number of servers.
   package let nodeCount: Int

@@ -171,6 +171,7 @@ package enum RuleVariant: String, Sendable {
   case `beating` = "beating"
   case `check` = "check"
   case `client` = "client"
+  case `clock` = "clock"
   case `closed` = "closed"
   case `cluster` = "cluster"
   case `connection` = "connection"

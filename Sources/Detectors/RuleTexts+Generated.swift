@@ -242,11 +242,15 @@ limits: ["settled": Bilingual("how long other nodes must list the instances befo
 references: ["https://github.com/alibaba/nacos/issues/12160", "https://github.com/alibaba/nacos/issues/10209"])
     case .expiredWhileBeating: RuleTexts(
 summary: Bilingual("A node removed an instance that still sends heartbeats", "节点移除了仍在发送心跳的实例"),
-variants: ["", "refused"],
+variants: ["", "refused", "clock"],
 words: ["": RuleWords(
 title: Bilingual("{affected} removed {subject} although its client still sends heartbeats", "{affected} 移除了仍在发送心跳的 {subject}"),
 text: Bilingual("{affected} removed {subject} because it received no heartbeat. But {from} had logged a heartbeat {lastBeatBeforeMs} earlier. The heartbeats did not reach the check on {affected}.", "{affected} 因没有收到心跳移除了 {subject}，但 {lastBeatBeforeMs} 前 {from} 仍记录到其心跳：心跳没有到达 {affected} 上的检查任务。"),
 advice: [Bilingual("{if cluster}Check the member list of each node at that time: the responsible node changed, or forwarding failed.{/}{if standalone}Check the GC log and the load of {affected} at that time.{/}", "{if cluster}检查当时各节点看到的成员列表：责任节点发生了变化，或转发失败。{/}{if standalone}请检查 {affected} 当时的 GC 日志和负载。{/}")]),
+"clock": RuleWords(
+title: Bilingual("{affected} removed {subject} after its clock jumped", "{affected} 在时钟跳变后移除了 {subject}"),
+text: Bilingual("The clock of {affected} was set forward by {offMs}, so the last heartbeat of {subject} looked too old, and it was removed. Its client kept running.", "{affected} 的时钟被向前调了 {offMs}，{subject} 的最后一次心跳因此显得过旧而被移除。其客户端仍在运行。"),
+advice: [Bilingual("Let chrony or ntpd correct the clock of {affected} gradually.", "让 chrony 或 ntpd 逐步校正 {affected} 的时钟。")]),
 "refused": RuleWords(
 title: Bilingual("{affected} removed {subject} because its heartbeats failed", "{subject} 的心跳请求失败，被 {affected} 移除"),
 text: Bilingual("{affected} removed {subject} because it received no heartbeat. But the client kept sending heartbeats: {from} logged the last one {lastBeatBeforeMs} earlier, and {failedBeats} of them got a server error in the last 30 s.", "{affected} 因没有收到心跳移除了 {subject}，但客户端仍在发送：{from} 在 {lastBeatBeforeMs} 前记录到最后一次，此前 30 秒内有 {failedBeats} 次返回服务端错误。"),

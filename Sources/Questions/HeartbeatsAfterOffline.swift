@@ -63,7 +63,6 @@ package struct HeartbeatsAfterOffline {
     package let connection: Connection?
     package let candidates: [Candidate]
     package fileprivate(set) var effect = Effect.stayedOffline
-    package fileprivate(set) var backAfterMs: Int64?
     /// True if it came back only after the process that was told to go had stopped.
     package fileprivate(set) var isBackAfterStop = false
     package fileprivate(set) var listed = Listing()
@@ -74,14 +73,18 @@ package struct HeartbeatsAfterOffline {
       return operation.kind == .write && isShown ? .offline : operation.kind
     }
     package var ranOn: Bool { heartbeats != nil || connection != nil }
+    package var backAfterMs: Int64? { operation.returns.map(\.afterMs).min() }
+    /// The longest time for which a node listed the instance again; nil if the logs do not show its end.
+    package var backForMs: Int64? {
+      let times = operation.returns.compactMap(\.lastedMs)
+      return times.count == operation.returns.count ? times.max() : nil
+    }
   }
 
-  /// Every offline, and the removals after which the client ran on; by their effect, then in time order.
+  /// Every offline, and the removals after which the client ran on or came back; by their effect, then in time order.
   package let rows: [Row]
   package let verdict: Diagnosis.Verdict
   private let hasAccessLog: Bool
-  /// The offlines and removals, with or without heartbeats.
-  package let examinedCount: Int
   /// The requests that may be an offline or removal, and whose instance the logs do not name.
   package let unidentifiedCount: Int
 
@@ -96,7 +99,7 @@ package struct HeartbeatsAfterOffline {
     rows.filter { $0.connection != nil }.sorted(on: { $0.connection?.openMs ?? 0 }, by: >)
   }
 
-  package var returnCount: Int { count(of: .cameBack) }
+  package var returnCount: Int { rows.count { $0.effect == .cameBack } }
 
   /// The rows with this effect whose client ran on.
   package func count(of effects: Effect...) -> Int {
@@ -122,15 +125,20 @@ package struct HeartbeatsAfterOffline {
 
   package init(_ diagnosis: Diagnosis) {
     let facts = diagnosis.facts
-    let offlines = facts.operations.borrowed.filter { $0.signsOfLife != nil || $0.mayBeOffline }
+    let offlines = facts.operations.borrowed.filter {
+      $0.signsOfLife != nil || $0.mayBeOffline || !$0.returns.isEmpty
+    }
     let context = offlines.isEmpty ? nil : Row.Context(facts)
-    rows = offlines.compactMap { operation in context.flatMap { Row(operation, $0) } }
-      .sorted(on: { ($0.effect.rank, $0.at) }, by: <)
+    let all = offlines.compactMap { operation in context.flatMap { Row(operation, $0) } }
+    let returned = all.filter { $0.effect == .cameBack && $0.kind == .offline }
+    // The removal that follows an offline has the same return.
+    rows = all.filter { row in
+      row.ranOn || row.kind == .offline || !returned.contains(where: row.hasSameReturn)
+    }.sorted(on: { ($0.effect.rank, $0.at) }, by: <)
     verdict = diagnosis.verdict(on: .changes)
     hasAccessLog = facts.nodes.flatMap(\.logs).contains {
       $0.log == LogKind.access.name && $0.bytes > 0
     }
-    examinedCount = facts.operations.count { $0.isAsked && $0.kind != .online }
     unidentifiedCount = facts.operations.count { operation in
       let mayHide = operation.kind == .offline || operation.kind == .write
       return mayHide && operation.subject.ip == nil && !operation.isRejected
@@ -211,25 +219,27 @@ extension HeartbeatsAfterOffline.Row {
       connection: context.connection(of: operation.subject, own, after: began)
         ?? shortest.map { .init(client: nil, openMs: $0.openMs, isOpen: $0.isOpen) },
       candidates: candidates)
-    guard ranOn || operation.mayBeOffline else { return nil }
+    guard ranOn || operation.mayBeOffline || backAfterMs != nil else { return nil }
     judge(context)
   }
 
+  fileprivate func hasSameReturn(as other: Self) -> Bool {
+    guard let backAfterMs, let otherMs = other.backAfterMs else { return false }
+    return subject.isSame(as: other.subject)
+      && abs(at + backAfterMs - other.at - otherMs) <= Tolerance.usualSync
+  }
+
   /// Sets the effect.
-  ///
-  /// A return after the ten minutes for which a request is tracked shows only as a wrong listing.
   private mutating func judge(_ context: Context) {
-    let deliveries = operation.deliveries
-    let hasLostState = operation.signsOfLife?.mayHaveReturned == true
+    let (deliveries, hasLostState) = (operation.deliveries, operation.hasLostState)
     let ranUntil = hasLostState ? .max : heartbeats?.last ?? at + (connection?.openMs ?? 0)
     let ranEnd = max(ranUntil, at + context.lateMs)
     let next = context.requests.next(about: subject, after: at) ?? .max
-    let rows = context.staleRows[operation.id, default: []].filter { (at..<next).contains($0.from) }
-    let stale = rows.filter { $0.from <= ranEnd }
+    let stale = context.staleRows[operation.id, default: []].filter {
+      (at..<next).contains($0.from) && $0.from <= ranEnd
+    }
     let behind = deliveries.filter { $0.isCertain && $0.milliseconds > context.lateMs }
-    let back = operation.signsOfLife?.returnedAt ?? rows.first { $0.mechanism == .cameBack }?.from
-    backAfterMs = back.map { max(0, $0 - at) }
-    isBackAfterStop = back.map { $0 - Tolerance.usualSync > ranEnd } == true
+    isBackAfterStop = ranOn && backAfterMs.map { at + $0 - Tolerance.usualSync > ranEnd } == true
     let isUnapplied = deliveries.allSatisfy { [.notApplied, .notEvaluable].contains($0.state) }
     let refusing = deliveries.filter { isUnapplied && $0.state == .notApplied }
     let longest = stale.byNode.max { $0.milliseconds < $1.milliseconds }

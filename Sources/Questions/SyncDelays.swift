@@ -241,8 +241,3 @@ package final class SyncDelays {
     }
   }
 }
-
-extension Facts {
-  /// The longest delay that is not late, in ms: the given limit, or the version's normal delay and our tolerance.
-  var lateMs: Int64 { lateLimitMs ?? Tolerance(isV1: scope.writers.contains(where: \.isV1)).late }
-}

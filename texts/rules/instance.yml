@@ -43,6 +43,15 @@ expired-while-beating:
       advice:
         - en: 'Find out why heartbeats fail on {from}{if cluster}: it forwards them to a node that does not answer, or the nodes have different member lists{/}{if standalone}: see naming-server.log and nacos.log{/}.'
           zh: '查明 {from} 上心跳失败的原因：{if cluster}转发的目标节点没有响应，或各节点的成员列表不一致{/}{if standalone}请查看 naming-server.log 和 nacos.log{/}。'
+    # The clock of the node had just been set forward.
+    clock:
+      title: {en: '{affected} removed {subject} after its clock jumped', zh: '{affected} 在时钟跳变后移除了 {subject}'}
+      text:
+        en: 'The clock of {affected} was set forward by {offMs}, so the last heartbeat of {subject} looked too old, and it was removed. Its client kept running.'
+        zh: '{affected} 的时钟被向前调了 {offMs}，{subject} 的最后一次心跳因此显得过旧而被移除。其客户端仍在运行。'
+      advice:
+        - en: 'Let chrony or ntpd correct the clock of {affected} gradually.'
+          zh: '让 chrony 或 ntpd 逐步校正 {affected} 的时钟。'
   measures:
     failedBeats: {en: 'failed heartbeats', zh: '失败的心跳数'}
     lastBeatBeforeMs: {en: 'time since the last heartbeat', zh: '距最后一次心跳'}

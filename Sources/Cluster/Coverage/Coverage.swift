@@ -61,7 +61,7 @@ package struct Coverage: ClusterPart {
     if extent.isEmpty {
       guard log == .alipayJraft, isRaftQuiet(on: node) else { return .missing }
     } else if proof.contains(.start), extent.first > from {
-      return .beginsLater
+      guard log == .alipayJraft, isRaftQuiet(on: node) else { return .beginsLater }
     }
     if proof.contains(.end) && extent.last < to
       || proof.contains(.nodeEnd) && !nodes[node].lastSeen.happened(since: to)
@@ -114,11 +114,15 @@ package struct Coverage: ClusterPart {
     return cluster.hasRoutineLines ? nodes[node].extent(of: log) : LogExtent()
   }
 
-  /// True if a node has no Raft log because nothing happened.
+  /// True if a node has no Raft log before its shutdown because nothing happened.
   ///
   /// Raft writes nothing while it works, but it does write at a start, and all nodes write when one has trouble.
   private func isRaftQuiet(on node: NodeID) -> Bool {
-    nodes[node].processStart == .distantPast && hasConnectionChecks(on: node)
-      && !servers.contains { has(.alipayJraft, on: $0) || has(.protocolRaft, on: $0) }
+    func hasLines(_ log: LogKind, on server: NodeID) -> Bool {
+      let lines = extent(of: log, on: server)
+      return !lines.isEmpty && !cluster.shutdown.happened(by: lines.first + Tolerance.sameMoment)
+    }
+    return nodes[node].processStart == .distantPast && hasConnectionChecks(on: node)
+      && !servers.contains { hasLines(.alipayJraft, on: $0) || hasLines(.protocolRaft, on: $0) }
   }
 }

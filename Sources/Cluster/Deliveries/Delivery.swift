@@ -107,15 +107,9 @@ package struct Delivery: Sendable {
   /// True if the node seems late, but a log is missing that could show otherwise.
   package var isDoubtful = false
   package var basis: VisibilityTransition.EvidenceKind?
-  /// If the instance came back: the client that had left.
-  package var leftClient = ClientID.none
   /// If the node held the provider's previous connection as well: when the provider reconnected.
   package var reconnectedAt: Instant?
   package var evidence: [Citation] = []
-  /// The transition by which the instance was listed again within the window of its request.
-  @Boxed package var back: VisibilityTransition?
-  /// The transition that hid or removed it once more; nil if it stayed listed.
-  @Boxed package var backEnded: VisibilityTransition?
 
   package init(_ node: NodeID, _ end: End, _ reason: Reason? = nil) {
     (self.node, self.end, self.reason) = (node, end, reason)

@@ -6,7 +6,6 @@ extension Change {
   package func deliveries(
     in tracks: [ListingTrack], until moment: Instant, _ cluster: ClusterState
   ) -> [Delivery] {
-
     let readers = zip(cluster.servers, tracks).map {
       DeliveryReader(
         change: self, node: $0, track: $1, all: tracks, moment: moment, cluster: cluster)
@@ -29,7 +28,7 @@ extension Change {
 /// The reader walks a node's track from the request to the first step that shows the change. The
 /// offline arrived on node3 after 0.4 to 1.6 s, and on node1 after 69.3 to 70.4 s; these are ranges
 /// because access logs have whole seconds. Time in which the node was down would be subtracted.
-/// Whatever undoes the change after that step is a return, and does not alter the delivery.
+/// Whatever undoes the change after that step is a `Return`, and does not alter the delivery.
 ///
 /// Routine operations skip the reader (`Deliveries.routine(of:)`), and `HiddenWrite` dates the
 /// lists of a write whose instance is unknown.
@@ -154,13 +153,13 @@ private struct DeliveryReader {
       }
       let (from, to) = (max(step.from, change.made.upperBound), min(track.end(of: index), limit))
       guard from < to || index == first && lacks(step) else { continue }
+      let isPausedBehind = step.reason == .paused && lacked && wait.doubt == nil
+      let isProvedLate = wait.lack.map { $0.until > due && !$0.step.isPresumedBehind } == true
       if step.reason == .down {
         wait.downMs.after += to - from
-      } else if !lacks(step), !(step.reason == .paused && lacked && wait.doubt == nil) {
+      } else if !lacks(step), !isPausedBehind {
         wait.doubt = step
-      } else if step.isPresumedBehind, wait.doubt == nil, let lack = wait.lack, lack.until > due,
-        !lack.step.isPresumedBehind
-      {
+      } else if step.isPresumedBehind, wait.doubt == nil, isProvedLate {
         // A later change that is still on its way takes nothing from the proof.
         continue
       } else if wait.doubt == nil || step.isBehind || isFirstSign(step, after: wait) {
@@ -234,8 +233,10 @@ private struct DeliveryReader {
   /// True if an offline had, or may have, taken the instance out of the list before this removal could.
   private func wasHidden(before step: ListingStep, isPrompt: Bool, _ wait: Wait) -> Bool {
     if isPrompt { return step.state == .offline || step.wasHidden }
-    return wait.lack == nil
-      && all.contains { $0.step(at: change.made.lowerBound).state == .offline }
+    let wasHiddenElsewhere = all.contains {
+      $0.state(at: change.made.lowerBound) == .offline || $0.step(at: due).wasHidden
+    }
+    return wait.lack == nil && wasHiddenElsewhere
   }
 
   /// The step that the node's own line dates: that at `index`, or a prompt one that confirms an inferred state.

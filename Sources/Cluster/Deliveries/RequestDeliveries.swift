@@ -31,9 +31,20 @@ package struct Deliveries: ClusterPart {
       history: target ?? service.history(of: operation)
     ).all()
   }
+
+  /// The returns that the nodes' own lines show within the window of an offline or removal with these deliveries.
+  package func returns(
+    of operation: Operation, _ deliveries: [Delivery], _ service: ServiceHistory,
+    _ target: InstanceHistory
+  ) -> [Return] {
+    guard operation.kind.hides, let change = Change(operation, cluster) else { return [] }
+    let request = RequestDeliveries(
+      operation: operation, change: change, service: service, history: target)
+    return deliveries.compactMap(request.return)
+  }
 }
 
-/// Adds to the deliveries of a request what only its retained lines show: whose doing a removal was, and the returns.
+/// Adds to the deliveries of a request what only its retained lines show: whose doing a change was.
 private struct RequestDeliveries {
   let operation: Operation
   let change: Change
@@ -59,9 +70,8 @@ private struct RequestDeliveries {
         all[node] = Delivery(all[node].node, .missing, hasExpired ? .expired : .silent)
         all[node].isOngoing = !hasExpired
       }
-      if !operation.wasAccepted, all[node].end != .needless, all[node].to == nil,
-        all[node].reason != .expired
-      {
+      let isOpen = all[node].end != .needless && all[node].to == nil
+      if !operation.wasAccepted, isOpen, all[node].reason != .expired {
         all[node] = Delivery(all[node].node, .unknown, .failed)
       }
       // The line that removes a connection's instance is the request itself.
@@ -69,7 +79,6 @@ private struct RequestDeliveries {
       let isOwed = isDone || all[node].isOwed && all[node].delayLow != nil
       all[node].isOwed = isOwed && operation.wasAccepted
       all[node].isDoubtful = all[node].lackedMs > Tolerance.usualSync && lacksProof(on: node)
-      if operation.kind.hides { addReturn(to: &all[node], on: node) }
     }
     if let span = operation.span { all.narrow(to: span) }
     return all
@@ -154,33 +163,37 @@ private struct RequestDeliveries {
 
   // MARK: returns
 
-  /// Records whether the node listed the instance again after it had stopped to, and when that ended.
-  ///
-  /// After an offline only a pushed list or a datum counts, because a registered client may still be hidden.
-  private func addReturn(to delivery: inout Delivery, on node: NodeID) {
+  func `return`(after delivery: Delivery) -> Return? {
     let isHeldTwice = delivery.reason == .secondCopy || delivery.reconnectedAt != nil
-    guard delivery.end != .needless, !isHeldTwice else { return }
-    let (own, end) = (transitions(on: node), cluster.requests.windowEnd(operation))
-    let left = own.first { $0.kind == .gone || $0.kind == .hidden && change.kind == .offline }
-    guard let left, !left.byRestart,
-      left.kind == .hidden || delivery.end == .arrived || delivery.reason == .left
-    else { return }
+    guard delivery.end != .needless, !isHeldTwice else { return nil }
+    let own = transitions(on: delivery.node)
+    let wasHidden = change.kind == .offline && own.contains { $0.kind == .hidden }
+    guard wasHidden || delivery.end == .arrived || delivery.reason == .left else { return nil }
+    let start = change.made.lowerBound
+    let period = start..<max(start, cluster.requests.windowEnd(operation))
+    let found = Return(on: delivery.node, in: track(of: own), during: period)
+    // The logs that lack the offline request also lack the online request.
+    return operation.isLogged || found?.isRegistration == true ? found : nil
+  }
 
-    for next in own where next.changedAt > left.changedAt && next.changedAt < end {
-      switch next.kind {
-      case .appeared, .shownAgain:
-        guard change.kind != .offline || next.basis != .clientLine else { continue }
-        // The logs that lack the offline request also lack the online request.
-        if !operation.isLogged, next.kind == .shownAgain { return }
-        (delivery.back, delivery.backEnded) = (delivery.back ?? next, nil)
-        delivery.leftClient = left.client
-      case .hidden, .gone, .bornHidden:
-        // The instance may leave and return repeatedly; the last transition counts.
-        if let back = delivery.back, next.changedAt > back.changedAt {
-          delivery.backEnded = delivery.backEnded ?? next
-        }
+  /// The track of the target alone; the instance's own track is unknown wherever it shares its host.
+  private func track(of transitions: [VisibilityTransition]) -> ListingTrack {
+    var track = ListingTrack(unknown: .beforeLogs)
+    for one in transitions {
+      var step = ListingStep(
+        from: max(one.from, change.made.lowerBound), evidence: one.evidence, basis: one.basis)
+      switch one.kind {
+      case .gone where one.byRestart: step.reason = .down
+      case .gone: step.state = .gone
+      case .hidden, .bornHidden: step.state = .offline
+      // A registered client may still be hidden, which only a pushed list or a datum shows.
+      case .appeared where change.kind == .offline && one.basis == .clientLine: continue
+      case .appeared, .shownAgain: step.state = .online
       }
+      step.from = max(step.from, track.last.from + 1)
+      track.append(step)
     }
+    return track
   }
 
   /// True if a list that grew may hold a newly registered instance rather than one that was offline.

@@ -1,4 +1,4 @@
-import Events
+package import Events
 package import Primitives
 
 /// Who led each Raft group, as each node logged it, and when a node had no leader.
@@ -8,7 +8,7 @@ package struct LeaderHistory: Sendable {
     /// With the Raft port.
     package var address: String
     package var term: Int64?
-    var loggedAt: Instant
+    package var line: Citation
   }
 
   /// By node and group name.
@@ -27,7 +27,7 @@ package struct LeaderHistory: Sendable {
 
   /// Records a line that names a leader or its term, or with which a node begins a group.
   mutating func record(_ event: Event, _ names: SymbolTable) {
-    let (node, name, term) = (event.node, names.text(event.name), event.a)
+    let (node, name, term) = (event.node, names.text(event.name), event.raftTerm)
     guard event.kind != .raftInitialized else {
       followed[node]?[name] = nil
       return
@@ -40,7 +40,7 @@ package struct LeaderHistory: Sendable {
     guard event.kind != .raftLogEmpty else { return }
     let leader = Leader(
       address: names.text(event.peer), term: term > 0 ? term : followed[node]?[name]?.term,
-      loggedAt: event.at)
+      line: Citation(event))
     followed[node, default: [:]][name] = leader
     guard let group = RaftGroup(rawValue: name), let own = outages[node]?[group],
       let outage = own.last, event.at > outage.last, outage.end(asOf: event.at) == nil

@@ -46,6 +46,14 @@ package final class NodeClocks {
     return Self.leastAge(silence + zoneMilliseconds[removal.node])
   }
 
+  /// The step by which a node's clock had just been set forward, so that recent heartbeats looked old to it.
+  package func forwardStep(on node: NodeID, before time: Instant) -> ClockStep? {
+    steps[node]?.last {
+      let sinceMs = time.milliseconds + ahead(node) - $0.before
+      return $0.sizeMs > NacosTiming.beatInterval && (0...NacosTiming.beatTimeout).contains(sinceMs)
+    }
+  }
+
   /// The least age of an epoch time that lies `difference` ms before a local time; nil if it is later in any zone.
   package static func leastAge(_ difference: Int64) -> Int64? {
     guard difference >= -widestZoneMs else { return nil }

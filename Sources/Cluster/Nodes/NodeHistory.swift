@@ -182,7 +182,7 @@ package struct NodeHistory {
   /// The last leader that the node's present process has logged for a group.
   package func leader(of group: String) -> LeaderHistory.Leader? {
     cluster.leaders.followed[node]?[group].flatMap {
-      state.downSince.happened(after: $0.loggedAt) && state.lastStop == nil ? nil : $0
+      state.downSince.happened(after: $0.line.at) && state.lastStop == nil ? nil : $0
     }
   }
 

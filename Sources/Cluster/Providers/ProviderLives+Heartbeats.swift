@@ -43,15 +43,8 @@ extension ProviderLives {
       life.arrivals.append(line.at)
       dropping = []
     }
-    addSilences(of: instance, lines, to: &life)
-
     let wasHeld = first.kind != .added && !isDatum && cluster.nodes[first.node].hasV2Core
     let isPersistent = cluster.storage.isPersistent(instance)
-    // A persistent instance sends no heartbeats, and only the probes of Nacos show whether it runs.
-    for line in lines where isPersistent && line.kind == .unhealthy {
-      let recovery = lines.first { $0.kind == .healthy && $0.at > line.at }?.at ?? .distantFuture
-      life.stages.set(.init(.unknown, since: line.at), from: line.at, to: recovery)
-    }
     // A first line on a peer follows the registration by a sync, or by its retry.
     let origin: Knowledge.Origin =
       if isNew {
@@ -68,73 +61,30 @@ extension ProviderLives {
         isPersistent: isPersistent)
       return knowledge.holdings(of: subject, from: own, on: node)
     }
-    knowledge.requireSignsOfLife(
-      &life, heartbeats: log.heartbeats.beatingPeriods(of: instance) + timesInOldStores(life))
+    let unlogged = addSilences(of: instance, lines, to: &life)
+    // A persistent instance sends no heartbeats, and only the probes of Nacos show whether it runs.
+    for line in lines where isPersistent && line.kind == .unhealthy {
+      let recovery = lines.first { $0.kind == .healthy && $0.at > line.at }?.at ?? .distantFuture
+      life.stages.set(.init(.unknown, since: line.at), from: line.at, to: recovery)
+    }
+    let beating = log.heartbeats.beatingPeriods(of: instance) + unlogged
+    knowledge.requireSignsOfLife(&life, heartbeats: beating + timesInOldStores(life))
     return life
   }
 
   /// True if the first line about an instance shows that no node had it before.
   private func isCreation(_ first: Line, of instance: InstanceID, isDatum: Bool) -> Bool {
-    guard first.kind == .added, !isLoad(first) else { return false }
-    if knowledge.showsEverything(at: first.at) { return true }
+    guard first.kind == .added else { return false }
+    // A running node can load only what a peer has logged before.
+    let mayBeLoaded =
+      !nodes[first.node].isRunning(at: first.at) || cluster.storage.isPersistent(instance)
+      || cluster.coverage.unreadMemberCount(at: first.at) > 0
+    if knowledge.showsEverything(at: first.at) { return !(mayBeLoaded && isLoad(first)) }
+    guard !isLoad(first) else { return false }
     if isDatum { return log.firstLists[instance] != first.at }
     let address = names.address(instance)
     return log.connectedAddresses.contains(address) && !log.copiedAddresses.contains(address)
       && !isRepair(first)
-  }
-
-  private func addSilences(of instance: InstanceID, _ lines: [Line], to life: inout ProviderLife) {
-    for silence in log.heartbeats.silences(of: instance) where silence.droppedAt <= moment {
-      let since =
-        silence.lastBeat.map { min($0 + NacosTiming.beatInterval, max($0, silence.droppedAt)) }
-        ?? silence.droppedAt
-      let during = lines.filter {
-        $0.at >= silence.droppedAt - Tolerance.requestLine && $0.at < silence.until
-      }
-      // Its heartbeats may go to a node that has stopped.
-      let fault = clientFaults.near(since, within: NacosTiming.beatTimeout).last {
-        abs(since - $0.began) <= NacosTiming.beatTimeout && $0.stopsHeartbeats
-      }
-      let isInFault = silence.lastBeat != nil && during.first?.kind == .unhealthy && fault != nil
-      // A new process would register before its first heartbeat.
-      let isBackWithNode =
-        isInFault && silence.isEndedByHeartbeat
-        && !knowledge.hasSleep(from: since, to: silence.until)
-        && fault.map {
-          $0.isOver && !$0.hasLeft
-            && ($0.ended - NacosTiming.beatTimeout...$0.ended + Tolerance.recovery).contains(
-              silence.until)
-        } == true
-      if isBackWithNode {
-        life.enter(.reconnecting, at: since, during.first?.citation)
-        life.enter(
-          .reconnected, at: silence.until, lines.first { $0.at >= silence.until }?.citation)
-        continue
-      }
-      let isCutOff = isInFault && fault?.canExplain(beatMissingAt: since) == true
-      life.enter(
-        isCutOff ? .vanished : silence.lastBeat == nil ? .unknown : .silent, at: since,
-        during.first?.citation)
-      // A node that struggles can lose heartbeats at any time, and does not log those that it never answers.
-      let mayBeUnheard = clientFaults.near(since).contains {
-        $0.kind == .heapFull || $0.kind == .slow
-      }
-      // An instance can set its own timeouts, so only a node's removal shows that they are over.
-      if let beat = silence.lastBeat, !isCutOff, !mayBeUnheard,
-        cluster.coverage.showsAllRequests(at: beat),
-        let removal = during.first(where: { $0.kind == .removed }),
-        case let expiry = max(beat + Tolerance.beatExpiry, removal.at), expiry <= moment
-      {
-        life.enter(.expired, at: expiry, removal.citation)
-        if let lost = cluster.coverage.firstLostRequests(from: beat) {
-          life.enter(.unknown, at: max(lost, expiry))
-        }
-      }
-      if let again = life.arrivals.first(where: { $0 > silence.droppedAt && $0 < silence.until }) {
-        life.enter(.unknown, at: again)
-      }
-      life.enter(.registered, at: silence.until, lines.first { $0.at >= silence.until }?.citation)
-    }
   }
 
   /// The lines with those added that `node` would write if it logged the changes of health that it gets from its peers.
@@ -172,16 +122,21 @@ extension ProviderLives {
       // Any change on the node that set the mark replaces it; probes change a persistent instance themselves.
       let isReplaced = line.kind.isDeparture || !isDatum && !isPersistent
       if line.kind == .healthy || isReplaced && line.node == mark?.node { mark = nil }
-      guard line.kind == .healthy || !isDatum && (line.kind == .added || line.kind == .updated)
-      else { continue }
-      if let mark, isPersistent || mark.node != line.node && line.at - mark.at <= Tolerance().split
-      {
+      let isCopy = !isDatum && (line.kind == .added || line.kind == .updated)
+      guard line.kind == .healthy || isCopy else { continue }
+      // A starting node may load its copy from a peer that lacks the mark.
+      let spreadsMark = mark.map {
+        $0.node != line.node && line.at - $0.at <= Tolerance().split && !isLoad(line)
+      }
+      if let spreadsMark, spreadsMark || isPersistent {
         guard line.node == node else { continue }
         // A second copy looks the same whether it repeats the mark or lifts it.
         copy(hasCopiedMark && !isPersistent ? .healthy : .unhealthy, at: line.at)
         hasCopiedMark = true
         continue
       }
+      // A peer logs the copy that lifts its mark, and keeps the mark until then.
+      guard isDatum || isPersistent || line.node == node else { continue }
       let mayBeCut = line.node != node && knowledge.cutTimes.contains(line.at)
       let cut = (mayBeCut ? problems.near(line.at) : []).last {
         $0.blocksSync && $0.involves(anyOf: [node, line.node])

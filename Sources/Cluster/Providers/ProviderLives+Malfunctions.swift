@@ -1,4 +1,4 @@
-import Events
+package import Events
 package import Primitives
 
 // Corrects the lives where a part of Nacos does not work, so that its lines about clients are not the whole truth.
@@ -160,12 +160,12 @@ extension ProviderLives {
     return all
   }
 
-  /// The service that a client had changed on another node just before its copy failed.
-  package func service(of copy: FailedChanges.Copy) -> ServiceID? {
-    let holder = Holder(copy.client, names)
-    return log.lines(of: holder, on: cluster.servers, until: copy.line.at).last {
+  /// The change that a client had made on another node just before its copy failed.
+  package func origin(of copy: FailedChanges.Copy) -> (service: ServiceID, line: Citation)? {
+    let lines = log.lines(of: Holder(copy.client, names), on: cluster.servers, until: copy.line.at)
+    return lines.last {
       $0.node != copy.line.node && !$0.service.isNone && copy.line.at - $0.at <= Tolerance().split
-    }?.service
+    }.map { ($0.service, $0.citation) }
   }
 
   // MARK: 1.x mode

@@ -122,8 +122,9 @@ package final class ProviderLives: ClusterPart {
   /// The lines of a holder for each service that they name or, if they name none, for `.none`.
   func linesByService(of holder: Holder) -> [(service: ServiceID, lines: [Line])] {
     let all = log.lines(of: holder, on: cluster.servers, until: moment)
-    let services = Set(all.map(\.service)).subtracting([.none]).sorted { $0.rawValue < $1.rawValue }
-    guard !services.isEmpty else { return all.isEmpty ? [] : [(.none, all)] }
+    let services = Set(log.services(of: holder, until: moment)).sorted { $0.rawValue < $1.rawValue }
+    guard !all.isEmpty else { return [] }
+    guard !services.isEmpty else { return [(.none, all)] }
     return services.map { service in
       // The health lines of 1.x name no namespace.
       let name = names.serviceName(service)

@@ -86,6 +86,8 @@ final class RegistrationLog {
   private(set) var copiedAddresses = IDSet<AddressID>()
   /// When an instance first appeared in a 1.x list that was itself the node's first of the service, as after a start.
   private(set) var firstLists: [InstanceID: Instant] = [:]
+  /// The services whose lists lost an instance when a connection from before the logs ended.
+  var inferredServices: [Holder: [ServiceID]] = [:]
   private var unloggedDrops: [AddressID: (node: NodeID, at: Instant)] = [:]
 
   private func slot(_ holder: Holder) -> Int {
@@ -216,7 +218,7 @@ final class RegistrationLog {
       if entry.first.at <= moment, !entry.service.isNone { services.append(entry.service) }
       position = Int(entry.previous)
     }
-    return services
+    return services.isEmpty ? inferredServices[holder] ?? [] : services
   }
 
   /// The lines about a holder up to `moment`; those of each node are in the order of its log.
@@ -249,6 +251,7 @@ final class RegistrationLog {
     (entries, latest) = ([], [])
     kept.forEach(append)
     offlineExpiries = offlineExpiries.filter { $0.value.last ?? horizon >= horizon }
+    inferredServices = inferredServices.filter { has($0.key) }
     firstLists = firstLists.filter { has(.address(names.address($0.key))) }
     heartbeats.forget { instance in
       let holder = Holder.address(names.address(instance))

@@ -3,7 +3,6 @@ package import Primitives
 
 /// Facts about instances that are logged once and stay true for longer than observations are retained.
 package struct InstanceMarks: Sendable {
-
   /// The instances that some node has held under their `ip:port`, which excludes those of gRPC clients.
   var everHeld = IDSet<InstanceID>()
   /// The time at which Nacos last discarded the offline state and weight of each instance.
@@ -28,7 +27,6 @@ package struct InstanceMarks: Sendable {
 
   /// Forgets the 1.x weight, which does not outlast a registration.
   mutating func recordRemoval(of instance: InstanceID) {
-
     if !weights.isEmpty { weights[instance] = nil }
   }
 }

@@ -161,14 +161,15 @@ extension NodeProblemFinder {
       return concluded(one, from: signs, likeliest: .cut)
     }
     if losses.allSatisfy({ $0.from == losses[0].from }) { one.reporter = losses[0].from }
-    // The other peers may have lost the node too, in a log that was not read.
-    if !one.reporter.isNone,
-      !cluster.servers.allSatisfy({ peer in
-        [LogKind.nacosCluster, .namingServer].contains { cluster.coverage.has($0, on: peer) }
-      })
-    {
-      one.verdict = .possible
+    // The other peers may have lost the node too: in a log that was not read, or just before a fault of their own.
+    let showsAllLosses = cluster.servers.allSatisfy { peer in
+      [LogKind.nacosCluster, .namingServer].contains { cluster.coverage.has($0, on: peer) }
     }
+    let isLostByOthers = absences.borrowed.contains {
+      $0.rule == .memberFlapping && $0.to == losses[0].to && $0.from != one.reporter
+        && abs($0.began - one.began) <= one.tolerance.oneFault
+    }
+    if !one.reporter.isNone, !showsAllLosses || isLostByOthers { one.verdict = .possible }
     // Without a third node, and unless raft failed too, one closed port of either would look the same. A member whose
     // logs are missing may have lost one of the two as well.
     if cluster.coverage.unreadMemberCount(at: one.began) > 0

@@ -163,8 +163,10 @@ struct ExpiryRules: Detector {
       waiting.append(PendingExpiry(finding: finding, host: host, address: cluster.names.text(host)))
       return
     }
+    let step = cluster.clocks.forwardStep(on: event.node, before: event.at)
+    if let step { (finding.variant, finding.measured[.offMs]) = (.clock, step.sizeMs) }
     done.append(finding)
-    sweep(event, cluster)
+    if step == nil { sweep(event, cluster) }
   }
 
   /// True if neither the instance's timeout, a time zone nor a new responsible node explains the age of its heartbeat.

@@ -48,7 +48,7 @@ extension ClusterHistory {
       guard problem.lasts(at: cutOff.since, within: NacosTiming.beatTimeout) else { return false }
       // Without a host of its own, a provider that has moved to another node cannot be recognised.
       guard record.key.client.isNone else { return cutsAllClients(problem) && !problem.isOver }
-      return isOverHTTP ? problem.stopsHeartbeats : problem.endsConnections
+      return isOverHTTP ? problem.stopsHeartbeats || problem.blocksSync : problem.endsConnections
     }
     return near.last { !problems[$0].isOver } ?? near.last
   }

@@ -4,13 +4,85 @@ import Primitives
 
 // Compares what each node listed with what the instance should have been.
 extension InstanceRecord {
-  /// `deliveries` has those of the requests that differ from their results, by id.
-  func wrongListings(_ deliveries: [Int: [Delivery]], _ history: ClusterHistory) -> [WrongListing] {
-    tracks.servers.flatMap { node in
-      differences(on: node, history).compactMap {
-        row(of: $0.kind, $0.period, on: node, deliveries, history)
+  private typealias Difference = (kind: WrongListing.Kind, period: Range<Instant>)
+
+  /// The reasons for which a node gave nobody a list, or its logs would not show one.
+  private static let unserved: [ListingReason?] = [
+    .down, .paused, .slept, .logsEnd, .notConnected, .logHole, .logsMissing, .logMuted,
+    .noNamingLog,
+  ]
+
+  /// `changes` are those of `providerChanges`.
+  func wrongListings(_ changes: [ProviderChange], _ history: ClusterHistory) -> [WrongListing] {
+    tracks.servers.flatMap { node -> [WrongListing] in
+      let late = lateness(on: node, changes, history)
+      let all = differences(on: node, late: late, history)
+      // A node that stood still for most of a delay served the wrong list only briefly.
+      let longLacks = late.filter { lack in
+        lack.period.upperBound > lack.period.lowerBound + Tolerance().split
+          && all.count { Self.overlaps($0, [lack]) } == 1
+      }
+      return all.compactMap { one -> WrongListing? in
+        let isBrief =
+          min(one.period.upperBound, history.moment) - one.period.lowerBound <= Tolerance.usualSync
+        let isLate = Self.overlaps(one, isBrief ? longLacks : late)
+        guard isLate || outlastsTimers(one.period, on: node, history) else { return nil }
+        return row(of: one.kind, one.period, on: node, late: late, history)
       }
     }
+  }
+
+  /// The stale listings against a request that last as long as the logs of their nodes, however young they are.
+  func lastStaleListings(after result: OperationResult, _ history: ClusterHistory) -> [WrongListing]
+  {
+    var record = self
+    record.requests = requests.map { $0.operation.id == result.operation.id ? result : $0 }
+    _ = record.completeRequests(history)
+    return tracks.servers.compactMap { node in
+      let late = record.lateness(on: node, [], history)
+      guard let (kind, period) = record.differences(on: node, late: late, history).last,
+        kind == .stale
+      else { return nil }
+      let endsWithLogs =
+        period.upperBound >= tracks[node].last.from && lastSteps[node].state.isListed == true
+      guard period.upperBound == .distantFuture || endsWithLogs else { return nil }
+      return record.row(of: kind, period, on: node, late: late, history)
+    }.filter { $0.operations.contains(result.operation.id) }
+  }
+
+  /// The periods in which a node certainly lacked a change, and for longer than a wrong listing takes.
+  private func lateness(on node: NodeID, _ changes: [ProviderChange], _ history: ClusterHistory)
+    -> [Difference]
+  {
+    func lack(of change: Change?, _ delivery: Delivery) -> Difference? {
+      guard delivery.isCertain, let change, let until = delivery.from,
+        !isUnseen(change, on: node, history)
+      else { return nil }
+      let from = change.made.upperBound
+      guard delivery.lackedMs > Tolerance(isV1: history.cluster.nodes[node].isV1(at: from)).lag
+      else { return nil }
+      return (
+        change.kind.hides ? .stale : .missing,
+        from..<(delivery.isOngoing ? .distantFuture : max(from, until))
+      )
+    }
+    let late = requests.borrowed.filter {
+      !$0.deliveries.isEmpty && $0.deliveries[node].lackedMs > Tolerance.usualSync
+        && isTarget(of: $0.operation, history.cluster)
+    }
+    return late.compactMap { lack(of: Change($0.operation, history.cluster), $0.deliveries[node]) }
+      + changes.compactMap { lack(of: $0.change, $0.deliveries[node]) }
+  }
+
+  private static func overlaps(_ one: Difference, _ others: [Difference]) -> Bool {
+    others.contains { $0.kind == one.kind && $0.period.overlaps(one.period) }
+  }
+
+  /// True if a list is wrong for lack of a change, although the track itself does not show that.
+  private func isWrong(_ lack: Difference, at time: Instant, _ step: ListingStep) -> Bool {
+    let isWanted = lack.kind == .missing
+    return lack.period.contains(time) && !Self.unserved.contains(step.reason)
+      && stages[time].kind.shouldBeListed == isWanted && step.state.isListed != isWanted
   }
 
   private func difference(at time: Instant, on node: NodeID, listing state: ListingState)
@@ -88,7 +160,7 @@ extension InstanceRecord {
   }
 
   /// False if lost or unread lines may explain why a node lists the instance from `from` on.
-  private func isProved(
+  func isProved(
     staleFrom from: Instant, by mechanism: WrongListing.Mechanism, on node: NodeID,
     _ history: ClusterHistory
   ) -> Bool {
@@ -102,7 +174,9 @@ extension InstanceRecord {
     // The size of a list identifies no instance while the lines about the others are lost.
     let lists = tracks[node].step(at: time).evidence.filter { $0.log == .namingPush }
     let end = lists.map(\.at).reduce(time, max)
-    if lists.isEmpty, life?.holdings[node][time].state == .held { return true }
+    let holding = life?.holdings[node][time].state
+    guard holding != .unknown else { return false }
+    if lists.isEmpty, holding == .held { return true }
     // A node that is back from a fault logs changes that its peers made during it.
     let stage = stages[time]
     let fault = history.problems(near: stage.since, within: Tolerance.recovery).last {
@@ -144,23 +218,24 @@ extension InstanceRecord {
     }
   }
 
-  private func differences(on node: NodeID, _ history: ClusterHistory) -> [(
-    kind: WrongListing.Kind, period: Range<Instant>
-  )] {
+  private func differences(on node: NodeID, late: [Difference], _ history: ClusterHistory)
+    -> [Difference]
+  {
     let changes =
       stages.all.map(\.from) + tracks[node].steps.map(\.from)
       + (life?.holdings[node].all.map(\.from) ?? [])
+      + late.flatMap { [$0.period.lowerBound, $0.period.upperBound] }
     let begin = max(history.begins[node], history.horizon)
     let times = changes.map { max($0, begin) }.filter { $0 < history.moment }.sorted()
-    var found: [(kind: WrongListing.Kind, period: Range<Instant>)] = []
+    var found: [Difference] = []
     // An instance that stays for days has two steps for each absence of the node, so they are walked, not searched.
     let steps = tracks[node].steps
     var position = 0
     for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) where from < to {
       while position + 1 < steps.count, steps[position + 1].from <= from { position += 1 }
-      guard let kind = difference(at: from, on: node, listing: steps[position].state) else {
-        continue
-      }
+      let shown = difference(at: from, on: node, listing: steps[position].state)
+      guard let kind = shown ?? late.first(where: { isWrong($0, at: from, steps[position]) })?.kind
+      else { continue }
       // What is right for less than a list takes to be rebuilt reaches no consumer.
       if let last = found.last, last.kind == kind,
         from - last.period.upperBound <= NacosTiming.pushDelay
@@ -173,31 +248,37 @@ extension InstanceRecord {
     return found
   }
 
-  /// The row for a difference; nil if Nacos's own timers allow for it.
-  private func row(
-    of kind: WrongListing.Kind, _ period: Range<Instant>, on node: NodeID,
-    _ deliveries: [Int: [Delivery]], _ history: ClusterHistory
-  ) -> WrongListing? {
-    let track = tracks[node]
-    let (from, end) = (period.lowerBound, min(period.upperBound, history.moment))
-    let state = history.cluster.nodes[node]
-    let tolerance = Tolerance(isV1: state.isV1(at: from))
+  private func outlastsTimers(_ period: Range<Instant>, on node: NodeID, _ history: ClusterHistory)
+    -> Bool
+  {
+    let from = period.lowerBound
     // A provider that lost its connection or its registration notices that with its next attempt or heartbeat.
-    let allowedMs =
-      tolerance.lag + (stages[from].kind == .reconnecting ? NacosTiming.clientReconnect : 0)
-    guard end - from > allowedMs else { return nil }
-    let settled = from + tolerance.lag
+    let noticeMs = stages[from].kind == .reconnecting ? NacosTiming.clientReconnect : 0
+    let lagMs = Tolerance(isV1: history.cluster.nodes[node].isV1(at: from)).lag
+    return min(period.upperBound, history.moment) - from > lagMs + noticeMs
+  }
+
+  /// The row for a difference; nil without proof, which a late delivery already has.
+  private func row(
+    of kind: WrongListing.Kind, _ period: Range<Instant>, on node: NodeID, late: [Difference],
+    _ history: ClusterHistory
+  ) -> WrongListing? {
+    let (track, from, state) = (tracks[node], period.lowerBound, history.cluster.nodes[node])
+    let settled = min(from + Tolerance(isV1: state.isV1(at: from)).lag, period.upperBound - 1)
     let (step, holding) = (track.step(at: settled), life?.holdings[node][settled])
     let mechanism =
       malfunction(at: from, holding, on: node, history.cluster)
       ?? (kind == .stale
         ? mechanism(ofStale: from, step, holding, on: node)
-        : mechanism(ofMissing: from, step, holding))
+        : mechanism(ofMissing: from, step, holding, on: node))
     // The lists in the naming-event.log of 1.x include offline instances, so they show no missed offline.
     if stages[from].kind == .offline, mechanism == .unknown, !state.hasV2Core, !state.hasDatum {
       return nil
     }
-    if kind == .stale, !isProved(staleFrom: from, by: mechanism, on: node, history) { return nil }
+    let isLate = Self.overlaps((kind, period), late)
+    if kind == .stale, !isLate, !isProved(staleFrom: from, by: mechanism, on: node, history) {
+      return nil
+    }
     var row = WrongListing(
       kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,
       mechanism: mechanism, origin: from, evidence: [])
@@ -206,28 +287,13 @@ extension InstanceRecord {
       ? removals.filter { $0.period.overlaps(period) }.map(\.operation)
       : [stages[from].operation].compactMap(\.self)
     let asked = requests.borrowed.filter { row.operations.contains($0.operation.id) }
-    let delivered = asked.map { (deliveries[$0.operation.id] ?? $0.deliveries)[node] }
-    if asked.first?.operation.identified ?? .proved < .likely || delivered.first?.isDoubtful == true
-    {
-      row.isCertain = false
-    }
-    if mechanism == .cameBack, asked.first?.fate.verdict ?? .proved < .likely,
-      asked.first?.deliveries.allSatisfy({ $0.lackedMs <= tolerance.late }) == true
-    {
-      row.isCertain = false
-    }
-    if mechanism == .cameBack, history.lives.mayBeReplaced(key, at: from) { row.isCertain = false }
-    if mechanism == .droppedWhileAlive, mayBeOfflineAlone(at: from, on: node, history) {
-      row.isCertain = false
-    }
-    if life?.twinTimes.contains(where: { $0.contains(settled) }) == true { row.isCertain = false }
+    if isDoubtful(row, after: asked.first, settled: settled, history) { row.isCertain = false }
     if mechanism == .oldConnection {
-      // The other connections from a proxy are other providers.
-      if key.address.isNone, history.cluster.clients.mayBeProxy(key.host) { row.isCertain = false }
-      row.origin = holding?.replacedAt ?? delivered.compactMap(\.reconnectedAt).first ?? from
+      let reconnects = asked.compactMap { $0.deliveries[node].reconnectedAt }
+      row.origin = holding?.replacedAt ?? reconnects.first ?? from
     }
     if mechanism == .oldStore { row.origin = settled }
-    if mechanism == .droppedWhileAlive { row.drop = drop(at: from) }
+    if mechanism == .droppedWhileAlive { row.drop = drop(at: from, history.cluster) }
     var lines = [stages[from].line, holding?.line].compactMap(\.self) + step.evidence
     if period.upperBound < .distantFuture {
       let next = track.step(at: period.upperBound)
@@ -238,6 +304,33 @@ extension InstanceRecord {
     }
     for line in lines where !row.evidence.contains(line) { row.evidence.append(line) }
     return row
+  }
+
+  /// True if the row may be of another instance, or a request that the logs lack may explain it.
+  private func isDoubtful(
+    _ row: WrongListing, after request: OperationResult?, settled: Instant,
+    _ history: ClusterHistory
+  ) -> Bool {
+    let isGuessed = request?.operation.identified ?? .proved < .likely
+    let hasTwin = life?.twinTimes.contains { $0.contains(settled) } == true
+    if isGuessed || hasTwin || request?.deliveries[row.node].isDoubtful == true { return true }
+    switch row.mechanism {
+    case .cameBack:
+      let isUnproved = request.map {
+        !$0.returns.contains(where: \.isCertain) || $0.mayBeMeantToReturn
+      }
+      return isUnproved == true || history.lives.mayBeReplaced(key, at: row.from)
+    case .droppedWhileAlive:
+      // Without its heartbeats, only a node that keeps the instance tells a provider that ran on from a new one.
+      let isUnheard =
+        life?.connections.isEmpty == true
+        && !history.cluster.coverage.showsAllRequests(at: row.from)
+      let isKept = tracks.contains { $0.state(at: settled + Tolerance.beatExpiry).isListed == true }
+      return isUnheard && !isKept || mayBeOfflineAlone(at: row.from, on: row.node, history)
+    // The other connections from a proxy are other providers.
+    case .oldConnection: return key.address.isNone && history.cluster.clients.mayBeProxy(key.host)
+    default: return false
+    }
   }
 
   /// The part of Nacos that did not work, whatever the requests did.
@@ -269,36 +362,42 @@ extension InstanceRecord {
         return .requestFailed
       }
       // Distro never sent the removal that a registration had already replaced.
-      if request.deliveries.contains(where: { $0.reason == .overtaken }), stage.kind != .offline {
-        return .cameBack
+      let isOvertaken =
+        stage.kind != .offline && request.deliveries.contains { $0.reason == .overtaken }
+      let isUndone = request.returns.contains {
+        $0.isCertain && abs($0.from - from) <= Tolerance.usualSync
       }
+      if isOvertaken ? !request.returns.isEmpty : isUndone && !step.isBehind { return .cameBack }
     }
     if stage.kind == .offline, step.reason == .noLeader { return .offlineNotReceived }
-    if tracks[node].steps.contains(where: {
-      $0.state.isListed == false && $0.from >= stage.since && $0.from < from
-    }) {
-      return .cameBack
-    }
+    let first = Return(on: node, in: tracks[node], during: stage.since..<Instant.distantFuture)
+    if (first?.from).happened(by: from) { return .cameBack }
     let due = from + Tolerance(isV1: true).lag
     guard step.isBehind || tracks.contains(where: { $0.state(at: due).isListed == false })
     else { return .unknown }
     return stage.kind == .offline ? .offlineNotReceived : .removalNotReceived
   }
 
-  private func drop(at time: Instant) -> WrongListing.Drop? {
+  private func drop(at time: Instant, _ cluster: ClusterState) -> WrongListing.Drop? {
     guard let life else { return nil }
-    if life.connections.isEmpty { return .heartbeats }
+    if life.connections.isEmpty {
+      let hasJumped = cluster.servers.contains {
+        cluster.clocks.forwardStep(on: $0, before: time) != nil
+      }
+      return hasJumped ? .clock : .heartbeats
+    }
     return stages[time].kind == .reconnecting ? .connection : .copy
   }
 
   private func mechanism(
-    ofMissing from: Instant, _ step: ListingStep, _ holding: ProviderLife.Holding?
+    ofMissing from: Instant, _ step: ListingStep, _ holding: ProviderLife.Holding?, on node: NodeID
   ) -> WrongListing.Mechanism {
     if step.state == .offline { return .offlineNotReceived }
     if holding?.isAfterStart == true, stages[from].since < from { return .notLoaded }
     if step.state == .unhealthy || stages[from].kind == .reconnecting { return .droppedWhileAlive }
     let registeredAt = life?.arrivals.last { $0 <= from } ?? .distantPast
-    return (holding?.line).happened(after: registeredAt)
+    let heldThen = registeredAt < from && life?.holdings[node][from - 1].state == .held
+    return heldThen || (holding?.line).happened(after: registeredAt)
       ? .droppedWhileAlive : .registrationNotReceived
   }
 }

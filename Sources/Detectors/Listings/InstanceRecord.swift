@@ -30,7 +30,9 @@ package struct InstanceRecord {
   /// Each offline and removal, with the time for which it was in force.
   package private(set) var removals: [(operation: Int, period: Range<Instant>)] = []
   /// The requests about the instance, oldest first.
-  let requests: [OperationResult]
+  var requests: [OperationResult]
+  /// The last state that the logs of each server show, even if it has not served since.
+  let lastSteps: [ListingStep]
   /// Whether reports draw it even if no node listed it wrongly.
   package var isDrawn = false
   package var filterIndex: Int?
@@ -41,6 +43,14 @@ package struct InstanceRecord {
     possibleOnlines: [Instant], _ history: ClusterHistory, isSparse: Bool
   ) {
     (key, self.life, writes, self.requests) = (listings.key, life, listings.writes, requests)
+    lastSteps = listings.tracks.servers.map { node in
+      var step = listings.tracks[node].last
+      // A node that has logged the removal no longer holds the instance, although its push is still due.
+      if step.reason == .missedPush, life?.holdings[node].last.state == .absent {
+        step.assume(.gone)
+      }
+      return step
+    }
     tracks = history.whileServing(
       listings.tracks, life, !isSparse ? .all : requests.isEmpty ? .nearChanges : .duringLife,
       lastRequest: requests.last?.operation.span?.to)

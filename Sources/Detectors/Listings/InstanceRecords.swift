@@ -153,31 +153,4 @@ package final class InstanceRecords {
     return key.address.isNone
       ? names.ip(instance) == key.host : names.address(instance) == key.address
   }
-
-  /// What each running node that logged the service last listed of a request's target, in node order.
-  ///
-  /// A node that lacks the request still counts after the connection to it is lost.
-  func lastListings(after operation: Operation, pendingOn pending: [NodeID] = []) -> [LastListing] {
-    let (service, end) = (service(operation.service), history.moment)
-    let (key, isUnnamed) = (InstanceKey(operation, cluster.names), operation.kind == .write)
-    let life = isUnnamed || key.host.isNone ? nil : history.lives.life(of: key)
-    let target = completed(
-      service.history(of: operation), life, unnamedRequest: isUnnamed ? operation.id : nil)
-    let since = min(operation.span?.from ?? end, end)
-    return service.replays.compactMap { replay in
-      let node = replay.node
-      guard
-        history.nodes[node].isRunning(at: end)
-          || pending.contains(replay.node) && cluster.coverage.isDisconnected(replay.node, at: end)
-      else { return nil }
-      var last = LastListing(on: node, in: target, life)
-      let list = service.lastList(
-        on: node, in: since...max(since, min(end, operation.closedAt ?? end)))
-      last.evidence = list?.line ?? last.evidence
-      last.logsOfflines = replay.state.delivered >= 0 || replay.isV1
-      // A restarted node restores persistent instances without a line.
-      last.mayBeRestored = operation.miss == .kind && replay.namesNoPublisher
-      return last
-    }
-  }
 }

@@ -39,10 +39,8 @@ struct InstanceSelection {
     }
     for (service, sites) in lives.unusualSites() { select(service) { $0.unusualSites = sites } }
     source.results.borrowed.visit { result in
-      let isLateOrUndone = result.deliveries.borrowed.contains {
-        $0.lackedMs > Tolerance.usualSync || $0.back != nil
-      }
-      guard isLateOrUndone || result.operation.hasFailedToHide else { return }
+      let isLate = result.deliveries.borrowed.contains { $0.lackedMs > Tolerance.usualSync }
+      guard isLate || !result.returns.isEmpty || result.operation.hasFailedToHide else { return }
       select(result.operation.service) { $0.requests.append(result) }
     }
     for row in source.history.rowsOfFailedBatches {

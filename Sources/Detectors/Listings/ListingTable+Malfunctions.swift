@@ -94,11 +94,12 @@ extension ListingTable {
   // MARK: failed copies
 
   private var failedCopies: [Finding] {
-    let each = history.lastingCopies.map { copy, service, end in
+    let each = history.lastingCopies.map { copy, origin, end in
       Finding(
         rule: .copyFailed, severity: .critical, verdict: .likely, began: copy.line.at,
         ended: end ?? history.moment, healed: end != nil,
-        subject: Finding.Subject(service: service, client: copy.client), affected: [copy.line.node],
+        subject: Finding.Subject(service: origin.service, client: copy.client),
+        affected: [copy.line.node],
         evidence: [copy.line], opener: copy.line,
         key: cluster.names.text(copy.client), variant: copy.isOfBatch ? .batch : .main)
     }
@@ -184,28 +185,47 @@ extension ListingTable {
 }
 
 extension ClusterHistory {
+  fileprivate typealias Origin = (service: ServiceID, line: Citation)
+
   /// The copies that no retry repaired; a restart of the receiver ends one too.
-  fileprivate var lastingCopies: [(copy: FailedChanges.Copy, service: ServiceID, end: Instant?)] {
+  fileprivate var lastingCopies: [(copy: FailedChanges.Copy, origin: Origin, end: Instant?)] {
     cluster.failedChanges.copies.compactMap { copy in
       let restart = cluster.nodes[copy.line.node].restarts.first { $0.at > copy.line.at }?.at
       let end = [copy.end, restart].compactMap(\.self).min()
       guard (end ?? moment) - copy.line.at > Tolerance().lag,
         cluster.coverage.has(.namingServer, on: copy.line.node),
-        let service = lives.service(of: copy)
+        let origin = lives.origin(of: copy)
       else { return nil }
-      return (copy, service, end)
+      return (copy, origin, end)
     }
   }
 
-  /// The rows for the instances that a batch added; no line has their addresses.
+  /// The registrations that turned an instance into a batch, and failed on the peers; no line has their addresses.
+  var failedBatches: [ProviderChange] {
+    lastingCopies.filter(\.copy.isOfBatch).grouped(by: \.origin.line.ref).map { all in
+      let (client, origin) = (all[0].copy.client, all[0].origin)
+      var key = InstanceKey(origin.service, client: client, cluster.names)
+      (key.host, key.client) = (.none, client)
+      var deliveries = cluster.servers.map { Delivery($0, .unknown, .noLog) }
+      for (copy, _, end) in all.reversed() {
+        var lack = Delivery(copy.line.node, end == nil ? .missing : .replaced, .stillShown)
+        (lack.from, lack.delayLow) = (end ?? moment, (end ?? moment) - origin.line.at)
+        (lack.isOngoing, lack.evidence) = (end == nil, [copy.line])
+        deliveries[lack.node] = lack
+      }
+      let change = Change(.registration, of: key, by: origin.line, cluster)
+      return ProviderChange(change, line: origin.line, client: client, deliveries)
+    }
+  }
+
   var rowsOfFailedBatches: [WrongListing] {
-    lastingCopies.filter(\.copy.isOfBatch).map { copy, service, end in
-      var key = InstanceKey(service, client: copy.client, cluster.names)
-      (key.host, key.client) = (.none, copy.client)
-      return WrongListing(
-        kind: .missing, key: key, node: copy.line.node, from: copy.line.at, to: end,
-        isCertain: true,
-        mechanism: .copyFailed, origin: copy.line.at, evidence: [copy.line])
+    failedBatches.flatMap { batch in
+      batch.deliveries.filter { $0.end != .unknown }.map { lack in
+        WrongListing(
+          kind: .missing, key: batch.change.key, node: lack.node, from: lack.evidence[0].at,
+          to: lack.isOngoing ? nil : lack.from, isCertain: true, mechanism: .copyFailed,
+          origin: lack.evidence[0].at, evidence: lack.evidence)
+      }
     }
   }
 }

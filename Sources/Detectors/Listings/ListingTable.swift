@@ -18,8 +18,9 @@ package final class ListingTable {
   let emptiedServices: Set<ServiceID>
   /// The registrations and departures that some node did not show in the usual time.
   let changes: [ProviderChange]
-  /// The deliveries that the whole tracks have completed, by the id of their request.
+  /// What the whole tracks have completed, by the id of the request.
   let deliveries: [Int: [Delivery]]
+  let returns: [Int: [Return]]
 
   /// Sorted by name.
   private let drawable: [ServiceListings.Drawable]
@@ -52,7 +53,7 @@ package final class ListingTable {
     emptiedServices = Set(services.filter(\.isEmptied).map(\.service))
     changes = services.flatMap(\.changes)
     deliveries = Dictionary(firstOf: services.flatMap { $0.deliveries.map { ($0, $1) } })
-
+    returns = Dictionary(firstOf: services.flatMap { $0.returns.map { ($0, $1) } })
     drawable = services.flatMap(\.drawable)
   }
 
@@ -74,6 +75,7 @@ package final class ListingTable {
   /// Calls `body` for each registration and departure without a request; routine ones only if they can be over `limitMs` late.
   package func eachChange(over limitMs: Int64 = 0, _ body: (ProviderChange) -> Void) {
     changes.borrowed.visit(body)
+    history.failedBatches.forEach(body)
     history.eachRoutineChange(
       minDelayMs: max(0, limitMs - Tolerance.listWindow.lowerBound),
       except: Set(changes.borrowed.map { $0.line.ref }), body)

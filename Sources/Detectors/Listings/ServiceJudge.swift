@@ -17,8 +17,9 @@ struct ServiceListings {
   var batchRows: [WrongListing] = []
   var drops: [DroppedInstance] = []
   var changes: [ProviderChange] = []
-  /// The deliveries that the whole tracks have completed, by the id of their request.
+  /// What the whole tracks have completed, by the id of the request.
   var deliveries: [Int: [Delivery]] = [:]
+  var returns: [Int: [Return]] = [:]
   var drawable: [Drawable] = []
   var omittedRowCount = 0
   /// True if the service has no healthy instance at the end without the dropped ones.
@@ -58,14 +59,17 @@ final class ServiceJudge {
     var rows: [WrongListing] = []
     var tracks: [InstanceKey: [ListingTrack]] = [:]
     built.borrowed.visit { built in
-      let deliveries = built.record.completedDeliveries(history)
-      listings.deliveries.merge(deliveries) { $1 }
-      var own = built.record.wrongListings(deliveries, history)
+      var record = built.record
+      let completed = record.completeRequests(history)
+      listings.deliveries.merge(completed.deliveries) { $1 }
+      listings.returns.merge(completed.returns) { $0.contains(where: \.isCertain) ? $0 : $1 }
+      let changes = record.providerChanges(history)
+      listings.changes += changes
+      var own = record.wrongListings(changes, history)
       listings.omittedRowCount += Self.removeOldRepeats(from: &own)
       rows += own
       if let drop = DroppedInstance(built.record, history) { listings.drops.append(drop) }
       guard let life = built.record.life else { return }
-      listings.changes += built.record.providerChanges(history)
       if tracks[life.key] == nil { tracks[life.key] = built.record.tracks }
     }
     rows = Self.withoutSecondViews(rows)

@@ -50,6 +50,8 @@ package struct WrongListing: Sendable {
   package enum Drop: Sendable {
     /// Its heartbeats did not reach the node that checked them.
     case heartbeats
+    /// The clock of that node was set forward.
+    case clock
     /// Its provider had lost its connection.
     case connection
     /// Its provider stayed connected, and the node removed its copy of that connection.

@@ -21,8 +21,6 @@ extension Finding {
 extension OperationResult {
   /// The result without the findings that rest on a missing line.
   package var withoutSilence: OperationResult {
-    OperationResult(
-      operation: operation, deliveries: deliveries, differential: differential,
-      findings: findings.filter { !$0.restsOnSilence }, fate: fate, heartbeats: heartbeats)
+    with(findings: findings.filter { !$0.restsOnSilence })
   }
 }

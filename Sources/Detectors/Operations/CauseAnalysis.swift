@@ -35,7 +35,7 @@ struct CauseAnalysis {
 
   var operation: Operation { facts.operation }
   var isOffline: Bool { operation.kind == .offline }
-  var returned: [Delivery] { facts.returned }
+  var returns: [Return] { facts.returns }
   /// True if several instances share the gRPC client's IP address, so that the one that returns may be a different one.
   ///
   /// The client's lines do not name a port.
@@ -50,7 +50,10 @@ struct CauseAnalysis {
   let wasThere: Certainty?
   /// The cause `sync`, if a node was late or never showed the change.
   let missedChange: CandidateCause?
-  var backEvidence: [Citation] { returned.flatMap { $0.back?.evidence ?? [] } }
+  var backEvidence: [Citation] { returns.flatMap(\.evidence) }
+
+  /// True if a node listed the instance again without its having left.
+  private var isShownAgain: Bool { returns.contains { !$0.isRegistration } }
 
   /// The last HTTP registration between the operation and the instance's reappearance.
   private var postBeforeReturn: RecentRegistrations.HTTPRegistration? {
@@ -97,18 +100,18 @@ struct CauseAnalysis {
     if !operation.wasAccepted { return afterFailure(name, .ruledOut) }
     if let (beat, post) = facts.compensation {
       let certain =
-        beat.unknown && !returned.isEmpty
+        beat.unknown && !returns.isEmpty
         && beat.from >= facts.span.to - NacosTiming.accessLogResolution
       return CandidateCause(
         name, certain ? .proved : .likely, .beatAnsweredUnknownThenPost, node: beat.node,
         evidence: [post.citation] + backEvidence)
     }
     // The provider's own registration may be in an access log that was not read.
-    if facts.isStillRunning || facts.isOvertaken && returned.isEmpty, !facts.hasAllAccess {
+    if facts.isStillRunning || facts.isOvertaken && returns.isEmpty, !facts.hasAllAccess {
       return CandidateCause(name, .notEvaluable, .noAccessLog)
     }
     let hasBeaten = !facts.beatsAfter.isEmpty || hasBeatAtReturn
-    if !returned.isEmpty || facts.isOvertaken, hasBeaten, isWithoutRequest {
+    if !returns.isEmpty || facts.isOvertaken, hasBeaten, isWithoutRequest {
       return CandidateCause(name, .likely, .beatAfterRemovalCreated, evidence: backEvidence)
     }
     guard !facts.beatsAfter.isEmpty else {
@@ -116,7 +119,7 @@ struct CauseAnalysis {
         ? CandidateCause(name, .ruledOut, .noBeatAfter)
         : CandidateCause(name, .notEvaluable, .noAccessLog)
     }
-    if let post = facts.posts.last, !returned.isEmpty {
+    if let post = facts.posts.last, !returns.isEmpty {
       return CandidateCause(
         name, .possible, .postBrought, node: post.node, evidence: [post.citation])
     }
@@ -128,7 +131,7 @@ struct CauseAnalysis {
   var reregistered: CandidateCause {
     let name = CandidateCause.Name.reregisteredAfterOffline
     if facts.isBlind { return CandidateCause(name, .notEvaluable, .noEvidenceAnywhere) }
-    guard !returned.isEmpty else { return CandidateCause(name, .ruledOut, .nobodyReturned) }
+    guard !returns.isEmpty else { return CandidateCause(name, .ruledOut, .nobodyReturned) }
     if let (beat, post) = facts.compensation {
       // A registration proved to be triggered by a heartbeat belongs to the heartbeat cause.
       let isProved = heartbeat.verdict == .proved
@@ -143,12 +146,12 @@ struct CauseAnalysis {
           evidence: [post.citation] + backEvidence)
       }
       // After a delete this is a restart, perhaps on purpose. An offline may have ended by a request that was not read.
-      let isOnlyCause = facts.requestsAreKnown || returned.allSatisfy { $0.back?.kind == .appeared }
+      let isOnlyCause = facts.requestsAreKnown || returns.allSatisfy(\.isRegistration)
       return CandidateCause(
         name, isOffline && isOnlyCause ? .likely : .possible, .postBrought, node: post.node,
         evidence: [post.citation])
     }
-    if isPublishedByItself || returned.contains(where: { $0.back?.kind == .appeared }) {
+    if isPublishedByItself || returns.contains(where: \.isRegistration) {
       return CandidateCause(name, .possible, .newClientSameAddress, evidence: backEvidence)
     }
     return CandidateCause(name, .ruledOut, .noRegistration)
@@ -159,10 +162,10 @@ struct CauseAnalysis {
     let name = CandidateCause.Name.offlineForgotten
     guard isOffline else { return CandidateCause(name, .ruledOut, .removalHasNoMemory) }
     if facts.isBlind { return CandidateCause(name, .notEvaluable, .noEvidenceAnywhere) }
-    guard !returned.isEmpty else {
+    guard !returns.isEmpty else {
       return CandidateCause(name, .ruledOut, facts.isV1 ? .versionForgetsButStayed : .notReturned)
     }
-    let reappeared = returned.contains { $0.back?.kind == .appeared }
+    let reappeared = returns.contains(where: \.isRegistration)
     if facts.isV1 {
       guard reappeared else {
         return facts.posts.isEmpty
@@ -209,11 +212,11 @@ struct CauseAnalysis {
     func cause(_ verdict: Certainty, _ because: Because) -> CandidateCause {
       CandidateCause(name, verdict, because, node: mark.node, evidence: [mark.citation])
     }
-    let since = returned.compactMap(\.back).filter { $0.changedAt > mark.at }
+    let since = returns.filter { $0.loggedAt > mark.at }
     let certainty: Certainty = since.isEmpty ? .possible : .likely
     // No line proves that the expiry made the instance reappear.
     if let wasThere { return cause(min(wasThere, certainty), .recordExpiredWhileAlive) }
-    if since.contains(where: { $0.kind == .appeared }) {
+    if since.contains(where: \.isRegistration) {
       // After an absence longer than the retention time, the record expired by design, which is another cause.
       let isByDesign = facts.awayFor >= NacosTiming.metadataExpiry
       return cause(isByDesign ? .ruledOut : .possible, .recordExpiredBeforeReturn)
@@ -226,7 +229,7 @@ struct CauseAnalysis {
     guard facts.isV1 else { return CandidateCause(name, .ruledOut, .versionKeepsInstancesApart) }
     guard isOffline, !parallel.isEmpty else { return CandidateCause(name, .ruledOut, .noBurst) }
     // Shown again without having left, and nobody asked for it: overwritten by a list that was read before.
-    let overwritten = returned.contains { $0.back?.kind == .shownAgain } && facts.posts.isEmpty
+    let overwritten = isShownAgain && facts.posts.isEmpty
     return CandidateCause(
       name, overwritten ? .likely : .possible, .burstOnSameService,
       evidence: Array(parallel.prefix(4)) + (overwritten ? backEvidence : []))
@@ -236,7 +239,7 @@ struct CauseAnalysis {
   var peer: CandidateCause {
     let name = CandidateCause.Name.undoneByPeer
     if facts.isBlind { return CandidateCause(name, .notEvaluable, .noEvidenceAnywhere) }
-    guard !returned.isEmpty, !facts.isStandalone else {
+    guard !returns.isEmpty, !facts.isStandalone else {
       return CandidateCause(name, .ruledOut, .noReturnByPeer)
     }
     let asked = postBeforeReturn != nil || facts.compensation != nil
@@ -249,7 +252,7 @@ struct CauseAnalysis {
     if !facts.requestsAreKnown, verifies.isEmpty, !asked {
       return CandidateCause(name, .possible, .backWithoutRequest, evidence: backEvidence)
     }
-    if isOffline, returned.contains(where: { $0.back?.kind == .shownAgain }) || !asked {
+    if isOffline, isShownAgain || !asked {
       let evidence = stuck + backEvidence
       if !facts.isV1, facts.forgotten.isEmpty, facts.awayFor < NacosTiming.metadataExpiry {
         return CandidateCause(

@@ -21,12 +21,13 @@ package struct DeliveryRules: Sendable {
 
   package init() {}
 
-  /// The result with the deliveries that a report has completed, and with what follows from them.
+  /// The result with the deliveries and returns that a report has completed, and with what follows from them.
   package func completing(_ results: [OperationResult], from table: ListingTable)
     -> [OperationResult]
   {
-    guard !table.deliveries.isEmpty else { return results }
-    return results.map { result in
+    guard !table.deliveries.isEmpty || !table.returns.isEmpty else { return results }
+    return results.map { first in
+      let result = table.returns[first.operation.id].map(first.dated) ?? first
       guard let deliveries = table.deliveries[result.operation.id] else { return result }
       let (operation, cluster) = (result.operation, table.cluster)
       let causes = result.differential.map { cause in
@@ -41,13 +42,11 @@ package struct DeliveryRules: Sendable {
         return found
           ?? (isRefuted ? CandidateCause(.sync, .notEvaluable, .noEvidenceAnywhere) : cause)
       }
-      return OperationResult(
-        operation: operation, deliveries: deliveries, differential: causes,
-        findings: (result.findings.filter { !Self.rules.contains($0.rule) }.map { $0.with(causes) })
-          + findings(of: operation, deliveries, cluster).map {
-            $0.about(operation, deliveries, causes, cluster)
-          },
-        fate: result.fate, heartbeats: result.heartbeats)
+      let kept = result.findings.filter { !Self.rules.contains($0.rule) }.map { $0.with(causes) }
+      let late = findings(of: operation, deliveries, cluster).map {
+        $0.about(operation, deliveries, causes, cluster)
+      }
+      return result.with(deliveries: deliveries, differential: causes, findings: kept + late)
     }
   }
 
@@ -141,6 +140,19 @@ package struct DeliveryRules: Sendable {
       healed: !behind.contains(where: \.isOngoing), affected: behind.map(\.node),
       measured: [.differedMs: until - first],
       evidence: behind.flatMap(\.evidence) + applied.flatMap(\.evidence).prefix(2))
+  }
+}
+
+extension OperationResult {
+  /// The result with these returns, also in the findings that date them.
+  fileprivate func dated(by returns: [Return]) -> OperationResult {
+    var findings = findings
+    for index in findings.indices where findings[index].measured[.backAfterMs] != nil {
+      findings[index].measured[.backAfterMs] = returns.afterMs
+      let nodes = findings[index].affected + returns.filter(\.isListed).map(\.node)
+      findings[index].affected = Set(nodes).sorted()
+    }
+    return with(returns: returns, findings: findings)
   }
 }
 

@@ -144,18 +144,16 @@ extension HeartbeatTally.Beat {
 }
 
 extension OperationResult {
-  /// The result with other tallies, also in the finding that reports the heartbeats as normal.
+  /// The result with other tallies, also in the findings that count the heartbeats.
   func updated(_ tallies: [HeartbeatTally]) -> OperationResult {
     var findings = findings
-    for index in findings.indices
-    where findings[index].rule == .heartbeatAfterOffline && findings[index].variant == .normal {
+    for index in findings.indices where findings[index].rule == .heartbeatAfterOffline {
       guard let tally = tallies.first else { continue }
       findings[index].measured[.beats] = Int64(tally.count)
+      guard findings[index].variant == .normal else { continue }
       findings[index].ended = tally.last.at + NacosTiming.accessLogResolution
       findings[index].evidence = [Citation(operation.opener)] + tally.evidence
     }
-    return OperationResult(
-      operation: operation, deliveries: deliveries, differential: differential, findings: findings,
-      fate: fate, heartbeats: tallies)
+    return with(findings: findings, heartbeats: tallies)
   }
 }

@@ -22,13 +22,13 @@ extension OperationFacts {
 
   /// Finds a heartbeat that was answered "unknown instance", and the registration that followed at once.
   ///
-  /// Only the first registration can undo a removal. `seen` also has the heartbeats just before the operation.
-  func promptedRegistration(among seen: [HeartbeatCollector.ObservedHeartbeat]) -> Compensation? {
+  /// Only the first registration can undo a removal.
+  func promptedRegistration(_ cluster: ClusterState) -> Compensation? {
     guard let first = posts.first else { return nil }
     let candidates = posts.prefix {
       !operation.kind.isRemoval || $0.ended <= first.ended + NacosTiming.accessLogResolution
     }
-    for beat in beats where wasRefused(beat, among: seen) {
+    for beat in beats where wasRefused(beat, cluster) {
       let period =
         (beat.from - NacosTiming.accessLogResolution)...(beat.to + HeartbeatTally.Post.promptMs)
       if let post = candidates.first(where: { period.contains($0.ended) }) { return (beat, post) }
@@ -40,15 +40,21 @@ extension OperationFacts {
   ///
   /// On 1.x and 3.x the response size shows this. 2.x uses one size for both answers (seen 2.0.3–2.3.2: 64 relayed, 75
   /// local), so there a heartbeat counts if it continues the client's regular interval across a removal by someone
-  /// else.
-  private func wasRefused(
-    _ beat: HeartbeatCollector.ObservedHeartbeat, among seen: [HeartbeatCollector.ObservedHeartbeat]
-  ) -> Bool {
+  /// else, or waited for a node that stood still.
+  private func wasRefused(_ beat: HeartbeatCollector.ObservedHeartbeat, _ cluster: ClusterState)
+    -> Bool
+  {
     if beat.unknown { return true }
     guard operation.kind == .delete, operation.requested != nil, !isV1, operation.api == 1 else {
       return false
     }
-    return seen.contains { beat.isNext(after: $0) && $0.from < span.to }
+    return heard.contains { earlier in
+      let precedesRemoval = earlier.from < span.to || !earlier.wasAccepted
+      guard precedesRemoval, earlier.to < beat.from else { return false }
+      return beat.isNext(after: earlier)
+        || cluster.coverage.shows(
+          .access, on: beat.node, from: earlier.to, to: beat.to, proof: .none) == .stoodStill
+    }
   }
 
   /// When the provider registered again after a removal, without a heartbeat that made it do so.
@@ -61,6 +67,11 @@ extension OperationFacts {
   }
 
   private func isUnprompted(_ post: RecentRegistrations.HTTPRegistration) -> Bool {
+    // A forwarded registration has a line on each of two nodes.
+    let isCompensation = compensation.map {
+      abs($0.post.ended - post.ended) <= NacosTiming.accessLogResolution
+    }
+    guard isCompensation != true else { return false }
     let before = beats.filter {
       $0.to > post.began - Self.promptMs && $0.from <= post.ended + NacosTiming.accessLogResolution
     }

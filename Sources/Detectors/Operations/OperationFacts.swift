@@ -41,16 +41,17 @@ final class OperationFacts {
   /// Every access log (for gRPC, the log of the node with the connection) must cover the time until the return, with no
   /// unidentified write before it.
   var requestsAreKnown = true
-  /// The deliveries to those nodes that listed the instance again.
-  private(set) var returned: [Delivery] = []
+  private(set) var returns: [Return] = []
+  /// The clients that left the lists and came back.
+  private(set) var returnedClients: [ClientID] = []
   /// True if some node was late or never showed the change.
   var isLate: Bool { deliveries.contains { $0.lackedMs > limit } }
   /// The time at which the instance first reappeared, if it did.
-  var firstReturn: Instant? { returned.compactMap { $0.back?.changedAt }.min() }
+  var firstReturn: Instant? { returns.map(\.loggedAt).min() }
   /// How certain it is that the deliveries are those of one instance; a connection's own lines name it exactly.
   var identified: Certainty {
     let isExact =
-      operation.via == .grpc && returned.isEmpty
+      operation.via == .grpc && returns.isEmpty
       && deliveries.allSatisfy { $0.reconnectedAt == nil }
     return isHostDoubtful && !isExact ? .possible : operation.identified
   }
@@ -95,7 +96,7 @@ final class OperationFacts {
   }
   /// True if no node's logs show whether the instance came back.
   var isBlind: Bool {
-    isReturnUnseen || deliveries.allSatisfy { $0.state == .notEvaluable && $0.back == nil }
+    isReturnUnseen || returns.isEmpty && deliveries.allSatisfy { $0.state == .notEvaluable }
   }
   /// True if the logs that show the operation all end too early to show the instance reappearing.
   private(set) var isReturnUnseen = false
@@ -106,16 +107,18 @@ final class OperationFacts {
 
   var tally: HeartbeatTally?
 
-  /// Gathers the evidence for an operation, given its deliveries and the replays that they were read from.
+  /// Gathers the evidence for an operation, given its deliveries and the histories that they were read from.
   init?(
     _ operation: Operation, _ watch: HeartbeatCollector?, deliveries found: [Delivery],
-    replays: [ServiceReplay],
-    _ cluster: ClusterState
+    _ service: ServiceHistory?, _ target: InstanceHistory?, _ cluster: ClusterState
   ) {
     guard let span = operation.span else { return nil }
     self.operation = operation
     self.span = span
-    (deliveries, self.replays) = (found, replays)
+    (deliveries, replays) = (found, service?.replays ?? [])
+    if let service, let target {
+      returns = cluster.deliveries.returns(of: operation, found, service, target)
+    }
     isV1 = cluster.nodes[span.node].isV1(at: span.from)
     isStandalone = cluster.isStandalone
     channel = cluster.requests.channel(of: operation)
@@ -127,18 +130,23 @@ final class OperationFacts {
       operation.api >= 3 && cluster.version(of: span.node)?.has(.writesForwarded) == true
     hasAccess = cluster.servers.contains { cluster.coverage.has(.access, on: $0) }
     end = min(cluster.requests.windowEnd(operation), cluster.now)
-    let lastChange = deliveries.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
+    let lastChange = returns.map(\.loggedAt).min() ?? span.to
     unreadMembers = Int64(cluster.coverage.unreadMemberCount(at: lastChange))
     hasAllAccess = isAccessRead(until: min(end, span.to + 2 * NacosTiming.beatInterval), cluster)
     if !operation.instance.isNone { gather(watch, cluster) }
     memberChanges = cluster.membership.changed(
       from: span.from - Tolerance.ownerChange, to: span.to + Tolerance.ownerChange)
     if operation.kind.isRemoval { endAtProviderReturn(cluster) }
-    returned = deliveries.filter { $0.back != nil }
+    for one in returns {
+      let period =
+        (span.from - Tolerance.listBefore)...max(span.from, one.from + Tolerance.listBefore)
+      let changes = target?.transitions[one.node].filter { period.contains($0.changedAt) } ?? []
+      returnedClients += changes.map(\.client).filter { !$0.isNone }
+    }
     requestsAreKnown = areRequestsKnown(cluster)
     let judged = deliveries.filter { $0.state != .notEvaluable }
     isReturnUnseen =
-      returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, cluster) }
+      returns.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, cluster) }
     if operation.kind == .offline {
       awayFor = absence(cluster)
       showsExpiry = cluster.servers.allSatisfy {
@@ -147,7 +155,7 @@ final class OperationFacts {
         ).isComplete
       }
     }
-    if isLate || !returned.isEmpty {
+    if isLate || !returns.isEmpty {
       isHostDoubtful =
         operation.instance.isNone && cluster.clients.mayBeProxy(cluster.names.ip(operation.client))
     }
@@ -201,7 +209,7 @@ final class OperationFacts {
   }
 
   private func absence(_ cluster: ClusterState) -> Int64 {
-    guard let back = firstReturn, returned.allSatisfy({ $0.back?.kind == .appeared }) else {
+    guard let back = firstReturn, returns.allSatisfy(\.isRegistration) else {
       return 0
     }
     // Copies are removed and added a second or two after their original.
@@ -217,14 +225,14 @@ final class OperationFacts {
   }
 
   private func areRequestsKnown(_ cluster: ClusterState) -> Bool {
-    guard let back = firstReturn else { return true }
+    guard let first = firstReturn else { return true }
     if operation.via == .grpc {
-      return cluster.coverage.shows(.namingServer, on: span.node, from: span.from, to: back)
+      return cluster.coverage.shows(.namingServer, on: span.node, from: span.from, to: first)
         .isComplete
     }
-    guard isAccessRead(until: back, cluster) else { return false }
+    guard isAccessRead(until: first, cluster) else { return false }
     return !cluster.operations.hidden.mayExplain(
-      listsIn: back...back, of: operation.service, except: operation.id)
+      listsIn: first...first, of: operation.service, except: operation.id)
   }
 
   private func gather(_ watch: HeartbeatCollector?, _ cluster: ClusterState) {
@@ -233,17 +241,16 @@ final class OperationFacts {
     var watch = watch ?? HeartbeatCollector(from: start - HeartbeatCollector.before)
     watch.collect(instance, to: end + NacosTiming.accessLogResolution + 1, cluster)
     heard = watch.beats.filter { $0.to <= end + Tolerance.sameRequest }
-    let seen = heard.filter(\.wasAccepted)
     // The original and its forwarded copy are one beat: the line of the node that executed it counts, by which the
     // answer was made; copies lie within a second of each other.
-    beats = seen.filter { $0.to > start }
+    beats = heard.filter { $0.wasAccepted && $0.to > start }
     posts = cluster.posts.of(
       instance, from: start - NacosTiming.accessLogResolution,
       to: end + NacosTiming.accessLogResolution
     )
     .filter { $0.status == 200 }
     if operation.kind.isRemoval { posts = postsAfterRemoval(cluster) }
-    compensation = promptedRegistration(among: seen)
+    compensation = promptedRegistration(cluster)
     let isOfIt = { [end] (mark: RecentEvents.LoggedNodeEvent) in
       mark.instance == instance && mark.at >= start && mark.at <= end
     }
@@ -260,17 +267,27 @@ final class OperationFacts {
     if let deliberate { beats.removeAll { $0.from >= deliberate } }
     if let deliberate, operation.kind == .deregister, deliberate < end {
       end = deliberate
-      for index in deliveries.indices
-      where (deliveries[index].back?.changedAt).happened(since: deliberate - Tolerance.sameRequest)
-      {
-        (deliveries[index].back, deliveries[index].backEnded) = (nil, nil)
-      }
+      returns.removeAll { $0.loggedAt >= deliberate - Tolerance.sameRequest }
     }
     guard let back = returnOfRunningProvider(cluster), !deliberate.happened(by: back)
     else { return }
     (providerReturn, isStillRunning) = (back, true)
     let due = span.to + Tolerance(isV1: isV1).lag
     for index in deliveries.indices { deliveries[index].revoke(at: back, due: due) }
+  }
+
+  /// Adds the return that only a heartbeat shows, and marks those as certain whose `cause` is known.
+  func completeReturns(undoneBy cause: CandidateCause?) {
+    let hasNoList = operation.kind.isRemoval || deliveries.allSatisfy { $0.end == .unknown }
+    let isUndoneAtOnce = isOvertaken && cause != nil
+    if returns.isEmpty, hasNoList,
+      let beat = tally?.revival ?? (isUndoneAtOnce ? tally?.first : nil)
+    {
+      returns = [Return(on: beat.node, at: beat.at, loggedAt: beat.at, requestedAt: span.from)]
+    }
+    for index in returns.indices {
+      returns[index].isCertain = cause?.verdict ?? .possible >= .likely || !returns[index].isListed
+    }
   }
 
   /// Beats that certainly began after the operation had ended.

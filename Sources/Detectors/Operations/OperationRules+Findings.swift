@@ -123,9 +123,8 @@ extension OperationRules {
     guard let rule = Rule(rawValue: cause.name.rawValue), rule != .offlineRecordExpired else {
       return nil
     }
-    let returned = facts.returned
-    let last =
-      returned.compactMap { $0.back?.to }.max() ?? facts.compensation?.post.ended ?? facts.span.to
+    let listed = facts.returns.filter(\.isListed)
+    let last = listed.map(\.from).max() ?? facts.compensation?.post.ended ?? facts.span.to
     var severity: Severity
     switch rule {
     case .heartbeatAfterOffline:
@@ -136,23 +135,20 @@ extension OperationRules {
     }
     if cause.verdict == .possible { severity = min(severity, .notice) }
     var finding = facts.finding(
-      rule, severity, cause.verdict, until: last, affected: returned.map(\.node),
-      evidence: cause.evidence + returned.flatMap { $0.back?.evidence ?? [] })
-    let ended = returned.compactMap { $0.backEnded?.to }
-    finding.healed = healsAsRace(facts) || !returned.isEmpty && ended.count == returned.count
-    if finding.healed == true, let last = ended.max() {
+      rule, severity, cause.verdict, until: last, affected: listed.map(\.node),
+      evidence: cause.evidence + listed.flatMap(\.evidence))
+    let ends = listed.compactMap(\.until)
+    finding.healed = healsAsRace(facts) || !listed.isEmpty && ends.count == listed.count
+    if finding.healed == true, let last = ends.max() {
       finding.ended = max(finding.ended, last)
-      finding.evidence += returned.flatMap { $0.backEnded?.evidence ?? [] }
+      finding.evidence += listed.flatMap(\.endEvidence)
     }
-    if let first = returned.compactMap({ $0.back?.from }).min() {
-      finding.measured[.backAfterMs] = first - facts.span.to
-    }
+    finding.measured[.backAfterMs] = facts.returns.afterMs
     if rule == .heartbeatAfterOffline {
-      let refused = facts.beats.filter(\.unknown).count
-      if refused > 0 { finding.measured[.beats] = Int64(refused) }
+      finding.measured[.beats] = facts.tally.map { Int64($0.count) }
       if facts.isStillRunning {
         (finding.variant, finding.healed) = (.address, true)
-      } else if returned.isEmpty {
+      } else if listed.isEmpty {
         describeUnlistedReturn(in: &finding, facts, now: now)
       }
     }
@@ -170,14 +166,13 @@ extension OperationRules {
   private func describeUnlistedReturn(
     in finding: inout Finding, _ facts: OperationFacts, now: Instant
   ) {
-    guard let post = facts.compensation?.post ?? facts.posts.first,
+    guard let post = facts.compensation?.post ?? facts.posts.first, !facts.returns.isEmpty,
       facts.isApplied || now - post.ended <= facts.limit
     else {
       finding.variant = .unseen
       return
     }
     finding.affected = [post.node]
-    finding.measured[.backAfterMs] = max(0, post.began - facts.span.to)
   }
 
   /// True if a single in-flight heartbeat brought the instance back, so that it will expire again.
@@ -377,7 +372,7 @@ extension OperationRules {
         ],
         evidence: tally.evidence, variant: .normal)
     }
-    guard facts.compensation == nil, facts.returned.isEmpty, facts.providerReturn == nil,
+    guard facts.compensation == nil, facts.returns.isEmpty, facts.providerReturn == nil,
       !facts.isOvertaken
     else { return nil }
     return facts.finding(

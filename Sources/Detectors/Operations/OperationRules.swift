@@ -122,10 +122,7 @@ package struct OperationRules: Detector {
       let own = findings[index].alternatives
       findings[index].alternatives = own == causes ? causes : lists.insert(own).memberAfterInsert
     }
-    return OperationResult(
-      operation: operationResult.operation, deliveries: operationResult.deliveries,
-      differential: causes, findings: findings, fate: operationResult.fate,
-      heartbeats: operationResult.heartbeats)
+    return operationResult.with(differential: causes, findings: findings)
   }
 
   /// Evaluates one operation against the current cluster state, and `seals` its tracks if their lines are about to expire.
@@ -144,14 +141,11 @@ package struct OperationRules: Detector {
       routine != nil || operation.service.isNone ? nil : known.of(operation.service, cluster)
     let target =
       operation.kind != .write || operation.isUnnamedOffline ? history?.history(of: operation) : nil
+    let deliveries = routine ?? cluster.deliveries.all(of: operation, history, target)
     guard
       let facts = OperationFacts(
-        operation, watches[operation],
-        deliveries: routine ?? cluster.deliveries.all(of: operation, history, target),
-        replays: history?.replays ?? [], cluster)
-    else {
-      return nil
-    }
+        operation, watches[operation], deliveries: deliveries, history, target, cluster)
+    else { return nil }
     var judged = operation
     judged.identified = facts.identified
     if let back = facts.providerReturn, !operation.closedAt.happened(by: back) {
@@ -177,11 +171,12 @@ package struct OperationRules: Detector {
     }
     let undoing = about.undoing(among: causes)
     facts.tally = HeartbeatTally(facts, undoing: undoing)
+    facts.completeReturns(undoneBy: undoing)
     let found =
       findings(facts, causes, about, expired: expired, undoing: undoing, cluster)
       + deliveryRules.findings(of: judged, facts.deliveries, cluster)
     return OperationResult(
-      operation: judged, deliveries: facts.deliveries, differential: causes,
+      operation: judged, deliveries: facts.deliveries, returns: facts.returns, differential: causes,
       findings: found.map { $0.about(judged, facts.deliveries, causes, cluster) },
       fate: RequestFate(
         undoing: undoing, expiry: expired, hadNoEffect: about.lackOfEffect(among: causes) != nil,
@@ -277,11 +272,9 @@ package struct OperationRules: Detector {
 
   private func sharesAddress(_ facts: OperationFacts, _ cluster: ClusterState) -> Bool {
     let operation = facts.operation
-    let returned = facts.returned.compactMap(\.back?.client)
-    guard returned.contains(where: { cluster.names.isConnection($0) }) else { return false }
-    let republished = clients(of: facts.deliveries).contains {
-      cluster.clients.republished($0, operation.service) != nil
-    }
+    let clients = facts.returnedClients
+    guard clients.contains(where: cluster.names.isConnection) else { return false }
+    let republished = clients.contains { cluster.clients.republished($0, operation.service) != nil }
     if republished { return true }
     let ip = operation.target.host(cluster.names)
     return cluster.named.of(operation.service, at: ip).count > 1
@@ -289,10 +282,10 @@ package struct OperationRules: Detector {
 
   /// True if the reappeared instance was registered again by its own connection, rather than restored by a peer.
   private func isPublishedByItself(_ facts: OperationFacts, _ cluster: ClusterState) -> Bool {
-    guard let back = facts.firstReturn else { return false }
+    guard let first = facts.firstReturn else { return false }
     // Clock uncertainty can put a copy's timestamp before the original's.
-    let window = facts.span.from...back + Tolerance.listRebuild
-    return clients(of: facts.returned).contains { client in
+    let window = facts.span.from...first + Tolerance.listRebuild
+    return facts.returnedClients.contains { client in
       if let again = cluster.clients.republished(client, facts.operation.service),
         window.contains(again)
       {
@@ -307,22 +300,15 @@ package struct OperationRules: Detector {
     }
   }
 
-  /// The gRPC clients that these returns are about.
-  private func clients(of deliveries: [Delivery]) -> [ClientID] {
-    deliveries.flatMap { [$0.back?.client, $0.leftClient] }.compactMap { $0 }
-      .filter { !$0.isNone }
-  }
-
   /// Copies of the operation's client that a node fetched from a peer between the removal and the return.
   private func verifies(_ facts: OperationFacts, _ cluster: ClusterState) -> [Citation] {
-    facts.returned.flatMap { delivery -> [Citation] in
-      guard let back = delivery.back?.changedAt else { return [] }
+    // A newer connection is not a copy of the removed instance.
+    let newest = facts.span.to.milliseconds + NacosTiming.clientReconnect
+    return facts.returns.flatMap { one -> [Citation] in
+      let before = (one.loggedAt - Tolerance.sameRequest)...(one.loggedAt + Tolerance.oneChange)
       return cluster.recent.installed.filter {
-        $0.node == delivery.node && $0.at >= back - Tolerance.sameRequest
-          && $0.at <= back + Tolerance.oneChange
-          // A newer connection is not a copy of the removed instance.
-          && cluster.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds
-            + NacosTiming.clientReconnect
+        $0.node == one.node && before.contains($0.at)
+          && cluster.names.epochMilliseconds($0.client) <= newest
           && facts.operation.isAbout($0.client, cluster.names)
       }.map(\.citation)
     }
@@ -331,9 +317,10 @@ package struct OperationRules: Detector {
   /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries it.
   private func stuck(_ facts: OperationFacts, _ cluster: ClusterState) -> [Citation] {
     guard facts.operation.kind != .write, let group = facts.channel.group else { return [] }
-    let nodes = facts.deliveries.filter {
-      $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
-    }.map(\.node)
+    let behind = facts.deliveries.filter {
+      $0.state == .notApplied || ($0.delayLow ?? 0) > facts.limit
+    }
+    let nodes = behind.map(\.node) + facts.returns.map(\.node)
     guard !nodes.isEmpty else { return [] }
     let (from, to) = (facts.span.from - Tolerance.raftNotice, facts.end)
     let votes = cluster.recent.preVotes.filter { vote in
@@ -391,7 +378,7 @@ package struct OperationRules: Detector {
     else { return nil }
     let tag = cluster.requests.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
     // A much later owner change is irrelevant if the operation was applied everywhere in time and stayed in force.
-    let isOdd = facts.isLate || !facts.returned.isEmpty || !operation.wasAccepted
+    let isOdd = facts.isLate || !facts.returns.isEmpty || !operation.wasAccepted
     let until = facts.span.to + (isOdd ? Tolerance.ownerChange : Tolerance().split)
     var moved: [Membership.MemberListChange] = []
     var owners: (before: String, after: String)?

@@ -2,9 +2,9 @@ package import Cluster
 import Events
 package import Primitives
 
-/// What became of an offline or removal apart from its deliveries.
+/// Why an offline or removal was undone or had no effect; its `Return`s say whether the instance came back.
 ///
-/// Findings and wrong listings both follow from it.
+/// It outlives the heartbeats and lines from which it was concluded.
 package struct RequestFate: Sendable {
   /// How certain it is that the instance came back, or will, against the request; nil if nothing suggests that.
   package private(set) var verdict: Certainty?
@@ -13,6 +13,8 @@ package struct RequestFate: Sendable {
   /// When Nacos deleted the state that the offline had set, while the instance ran.
   package private(set) var lostStateAt: Instant?
   private(set) var hadNoEffect = false
+  /// True if the old copy of a peer is known to have undone it.
+  private(set) var isUndoneByPeer = false
 
   var isUndone: Bool { verdict != nil }
 
@@ -23,6 +25,7 @@ package struct RequestFate: Sendable {
     let cause = undoing?.name == .offlineRecordExpired ? nil : undoing
     verdict = [cause?.verdict, expiry?.verdict].compactMap(\.self).max()
     lostStateAt = expiry?.isOfRunningInstance == true ? expiry?.line.at : nil
+    isUndoneByPeer = cause?.name == .undoneByPeer && cause?.verdict ?? .possible >= .likely
     let isByDesign = cause?.name == .offlineForgotten && !isV1
     isHarmful = lostStateAt != nil || cause?.verdict ?? .possible >= .likely && !isByDesign
   }
@@ -48,7 +51,7 @@ extension CauseAnalysis {
   /// The likeliest of the `causes` of a return; nil if the instance stayed away.
   func undoing(among causes: [CandidateCause]) -> CandidateCause? {
     guard operation.kind.hides, operation.wasAccepted,
-      !returned.isEmpty || facts.compensation != nil || facts.isOvertaken
+      !returns.isEmpty || facts.compensation != nil || facts.isOvertaken
     else { return nil }
     var best: CandidateCause?
     for name in Self.returnCauses {

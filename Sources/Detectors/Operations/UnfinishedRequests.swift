@@ -2,7 +2,7 @@ package import Cluster
 import Events
 import Primitives
 
-/// Compares the last request for each instance with what the running nodes list at the end of the logs.
+/// Turns the last request for each instance into an issue if a stale listing is left of it, or its outcome is unknown.
 package struct UnfinishedRequests {
   /// Maximum number of candidate instances to name for a failed console click.
   private static let maxCandidates = 3
@@ -208,66 +208,134 @@ package struct UnfinishedRequests {
 
   // MARK: instances that should be gone
 
-  private mutating func stillShown(_ operationResult: OperationResult) -> UnresolvedIssue? {
-    let operation = operationResult.operation
-    guard operation.closedBy?.hides != false else { return nil }
-    let hasFailed = !operation.wasAccepted
-    var lagging: [NodeID] = []
-    operationResult.deliveries.borrowed.visit { if $0.isPending { lagging.append($0.node) } }
-    guard let span = operation.span,
-      hasFailed || !lagging.isEmpty || span.to <= end - UnresolvedIssues.settling
-    else {
-      return nil
+  /// What the running nodes that logged the service last listed of a request's target.
+  private struct Ending {
+    let record: InstanceRecord
+    /// A node that lacks the request still counts after the connection to it is lost.
+    let nodes: [NodeID]
+    let service: ServiceHistory
+
+    func nodes(where fits: (ListingStep) -> Bool) -> [NodeID] {
+      nodes.filter { fits(record.lastSteps[$0]) }
     }
-    let back = operationResult.deliveries.borrowed.filter {
-      $0.back != nil && !($0.backEnded?.changedAt).happened(by: end)
+  }
+
+  private func ending(of operation: Operation, pendingOn pending: [NodeID] = []) -> Ending {
+    let service = records.service(operation.service)
+    let nodes = service.replays.map(\.node).filter { node in
+      records.history.nodes[node].isRunning(at: end)
+        || pending.contains(node) && cluster.coverage.isDisconnected(node, at: end)
     }
-    if operation.via == .grpc, cluster.clients.isReconnect(operation.client) {
-      let twice = records.lastListings(after: operation).filter {
-        $0.isShown == true && $0.reason == .heldTwice
-      }
-      if !twice.isEmpty {
-        var open = UnresolvedIssue(.heldTwice, of: operation, twice, since: nil)
-        open.isCertain = !cluster.clients.mayBeProxy(cluster.names.ip(operation.client))
-        open.subject.instance =
-          cluster.named.only(operation.service, at: cluster.names.ip(operation.client)) ?? .none
-        return open
-      }
+    return Ending(record: records.record(ofTarget: operation), nodes: nodes, service: service)
+  }
+
+  /// An issue that cites the last list of each node, or else its last line about the instance.
+  private func issue(
+    _ reason: UnresolvedIssue.Reason, of operation: Operation, on nodes: [NodeID], _ ending: Ending,
+    since: Instant? = nil
+  ) -> UnresolvedIssue {
+    let start = min(operation.span?.from ?? end, end)
+    let period = start...max(start, min(end, operation.closedAt ?? end))
+    var issue = UnresolvedIssue(reason, of: operation, on: nodes, since: since)
+    issue.evidence += nodes.compactMap {
+      ending.service.lastList(on: $0, in: period)?.line
+        ?? ending.record.lastSteps[$0].evidence.last { $0.at >= start }
+    }
+    return issue
+  }
+
+  private mutating func stillShown(_ result: OperationResult) -> UnresolvedIssue? {
+    let operation = result.operation
+    guard operation.closedBy?.hides != false, let span = operation.span else { return nil }
+    var pending: [NodeID] = []
+    result.deliveries.borrowed.visit { if $0.isPending { pending.append($0.node) } }
+    let isDue =
+      !operation.wasAccepted || !pending.isEmpty || span.to <= end - UnresolvedIssues.settling
+    guard isDue else { return nil }
+    if let twice = heldTwice(result) { return twice }
+    // A return without a cause is reported by the finding of its wrong listing.
+    let returns = result.returns.filter {
+      result.fate.isUndone && $0.isListed && !$0.until.happened(by: end)
     }
     // A client that deregistered and is there again registered by itself, as at each deploy, unless a peer brought it back.
-    if operation.kind == .deregister, back.isEmpty {
-      guard
-        hasFailed || operation.miss != nil
-          || operationResult.deliveries.borrowed.contains(where: { $0.isBehind || $0.isPending }),
-        !isRegisteredAgain(operation)
-      else { return nil }
+    if operation.kind == .deregister, returns.isEmpty {
+      let isBehind = !pending.isEmpty || result.deliveries.borrowed.contains { $0.isBehind }
+      guard result.hasFailed || isBehind, !isRegisteredAgain(operation) else { return nil }
     }
     guard newStart(after: operation) == nil else { return nil }
-    let all = records.lastListings(after: operation, pendingOn: lagging)
-    if let lag = lag(of: operationResult, all) { return lag }
-    // An instance of the other kind exists even if no list shows it.
-    let shown = all.filter { operation.miss == .kind ? $0.isShown != false : $0.isShown == true }
-    guard !shown.isEmpty else { return unknown(operationResult, back, all) }
-    let (reason, since) = reason(operationResult, back, shown)
+    let ending = ending(of: operation, pendingOn: pending)
+    let listing = ending.nodes.filter { mayList(operation, on: $0, ending) }
+    let stale = listing.isEmpty && pending.isEmpty ? [] : staleListings(after: result, ending)
+    if stale.isEmpty, returns.isEmpty {
+      let unproved = ending.nodes { $0.state.isListed != false && $0.reason != .tooRecent }.filter(
+        pending.contains)
+      if !unproved.isEmpty { return issue(.neverArrived, of: operation, on: unproved, ending) }
+    }
+    guard !stale.isEmpty || !listing.isEmpty else { return unknown(result, returns, ending) }
+    return issue(
+      of: result, returns, stale, on: stale.isEmpty ? listing : stale.map(\.node), ending)
+  }
+
+  private func staleListings(after result: OperationResult, _ ending: Ending) -> [WrongListing] {
+    // A node that has a leader again catches up at once.
+    let nodes = ending.nodes { $0.reason != .tooRecent }
+    return ending.record.lastStaleListings(after: result, records.history)
+      .filter { nodes.contains($0.node) }.preferring(\.isCertain)
+  }
+
+  /// True if a node lists the target of a request or, after one that changed nothing, is not known to lack it.
+  private func mayList(_ operation: Operation, on node: NodeID, _ ending: Ending) -> Bool {
+    let step = ending.record.lastSteps[node]
+    guard operation.miss == .kind else { return step.isStillListed }
+    // A restarted node restores persistent instances without a line.
+    let mayBeRestored = ending.service.replays.contains { $0.node == node && $0.namesNoPublisher }
+    return mayBeRestored || !step.isKnownUnlisted
+  }
+
+  /// The issue for the nodes that hold the earlier connection of a provider that has deregistered.
+  private func heldTwice(_ result: OperationResult) -> UnresolvedIssue? {
+    let operation = result.operation
+    guard operation.via == .grpc, cluster.clients.isReconnect(operation.client) else { return nil }
+    let ending = ending(of: operation)
+    let nodes = ending.nodes { $0.state.isListed == true && $0.reason == .heldTwice }
+    guard !nodes.isEmpty else { return nil }
+    var open = issue(.heldTwice, of: operation, on: nodes, ending)
+    let host = cluster.names.ip(operation.client)
+    open.isCertain = staleListings(after: result, ending).contains(where: \.isCertain)
+    open.subject.instance = cluster.named.only(operation.service, at: host) ?? .none
+    return open
+  }
+
+  /// The issue for a request whose target these nodes list; only a stale listing or a failure makes it certain.
+  private mutating func issue(
+    of result: OperationResult, _ returns: [Return], _ stale: [WrongListing], on nodes: [NodeID],
+    _ ending: Ending
+  ) -> UnresolvedIssue? {
+    let operation = result.operation
+    let requestEnd = operation.span?.to ?? end
+    let (reason, since) = reason(result, returns, on: nodes, ending)
     if reason == .registeredAgain, operation.kind == .offline, isReplaced(operation, at: since) {
       departures[operation.id] = since
       return nil
     }
-    var open = UnresolvedIssue(reason, of: operation, shown, since: since)
-    open.evidence.insert(contentsOf: back.flatMap { $0.back?.evidence ?? [] }, at: 1)
+    var open = issue(reason, of: operation, on: nodes, ending, since: since)
+    open.evidence.insert(contentsOf: returns.flatMap(\.evidence), at: 1)
     // gRPC ports are not logged, so the request may have meant another instance on the same host.
     let host = cluster.names.ip(operation.instance)
     let isAlone =
       operation.instance.isNone || cluster.named.of(operation.service, at: host).count < 2
     guard isAlone || reason != .withoutEffect else { return nil }
-    let isRefuted = operationResult.deliveries.contains {
-      open.nodes.contains($0.node) && !$0.isBehind
-    }
+    let isPending =
+      reason == .neverArrived
+      && nodes.contains {
+        result.deliveries[$0].isPending || ending.record.lastSteps[$0].reason == .noLeader
+      }
+    let isRefuted = !isPending && nodes.contains { !result.deliveries[$0].isBehind }
     if reason == .withoutEffect || reason == .neverArrived, operation.kind != .delete, isRefuted {
-      let applied = operationResult.deliveries.filter { $0.state == .applied }.map(\.node)
       // It took effect and came back after its window, unless a later click put it online.
-      guard operation.kind == .offline, end - span.to > OperationStore.window,
-        open.nodes.allSatisfy(applied.contains), !isClicked(operation.service, after: span.to)
+      let wasApplied = nodes.allSatisfy { result.deliveries[$0].state == .applied }
+      guard operation.kind == .offline, end - requestEnd > OperationStore.window, wasApplied,
+        !isClicked(operation.service, after: requestEnd)
       else { return nil }
       guard !isReplaced(operation, at: end) else {
         departures[operation.id] = .distantPast
@@ -276,20 +344,29 @@ package struct UnfinishedRequests {
       open.reason = .registeredAgain
       return open
     }
-    open.isCertain =
-      isAlone && operation.identified >= .likely && isProved(reason, operationResult, back)
-      // Without pushed lists, a later click that took it offline would go unseen.
-      && (shown.contains(where: \.logsOfflines) || !isClicked(operation.service, after: span.to))
-      // After a restart, only the node's own lines show what it holds.
-      && shown.contains { $0.isShown == true || cluster.nodes[$0.node].processStart <= span.to }
-    if reason == .undone, !isProved(reason, operationResult, back) {
+    // After a restart, only the node's own lines show what it holds.
+    let isLeftByFailure =
+      result.hasFailed
+      && nodes.contains {
+        ending.record.lastSteps[$0].isStillListed || cluster.nodes[$0].processStart <= requestEnd
+      }
+    // Without pushed lists, a later click that took it offline would go unseen.
+    let showsOfflines = ending.service.replays.contains {
+      nodes.contains($0.node) && ($0.state.delivered >= 0 || $0.isV1)
+    }
+    let mayBeOther = !isAlone || !showsOfflines && isClicked(operation.service, after: requestEnd)
+    // The request that put it online may be in logs that were not read.
+    let mayBeWanted =
+      since != nil && cluster.coverage.unreadMemberCount(at: end) > 0
+      || reason == .registeredAgain && operation.kind != .delete
+    let isWrong =
+      isLeftByFailure || result.fate.lostStateAt != nil || stale.contains(where: \.isCertain)
+    let isProved = isWrong && !mayBeWanted
+    open.isCertain = isProved && (isPending || !mayBeOther) && operation.identified >= .likely
+    if reason == .undone, !isProved {
       // The lines of one node say nothing about the others if the cause is unknown.
-      if shown.contains(where: { $0.step.certainty == .logged }) {
-        open.nodes = shown.filter({ $0.step.certainty == .logged }).map(\.node)
-      }
-      open.isGuess = !operationResult.findings.contains {
-        $0.healed == false && $0.verdict >= .likely
-      }
+      open.nodes = nodes.preferring { ending.record.lastSteps[$0].certainty == .logged }
+      open.isGuess = result.fate.verdict ?? .possible < .likely
     }
     return open
   }
@@ -302,108 +379,50 @@ package struct UnfinishedRequests {
       .contains { offline.isAbout($0.client, cluster.names) }
   }
 
-  /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.
-  private func lag(of operationResult: OperationResult, _ standings: [LastListing])
-    -> UnresolvedIssue?
-  {
-    let operation = operationResult.operation
-    var (certain, possible): ([LastListing], [LastListing]) = ([], [])
-    for standing in standings where standing.isShown != false {
-      let delivery = operationResult.deliveries.first { $0.node == standing.node }
-      // A node that dropped the instance and got it back still lacks the offline until raft reaches it.
-      if let delivery,
-        delivery.isPending
-          || delivery.lackedMs > Tolerance.usualSync && standing.reason == .noLeader
-      {
-        // A node that has a leader again catches up at once.
-        if delivery.isCertain, standing.reason == .tooRecent { continue }
-        if delivery.isCertain, standing.isShown == true {
-          certain.append(standing)
-        } else {
-          possible.append(standing)
-        }
-      } else if standing.isShown == true, delivery?.state != .notEvaluable {
-        return nil
-      }
-    }
-    guard !certain.isEmpty || !possible.isEmpty else { return nil }
-    var open = UnresolvedIssue(
-      .neverArrived, of: operation, certain.isEmpty ? possible : certain, since: nil)
-    open.isCertain = !certain.isEmpty && operation.identified >= .likely
-    return open
-  }
-
   /// The task for nodes that have not applied an offline of which only the service is known, or nil.
   private mutating func laggingClick(_ operationResult: OperationResult) -> UnresolvedIssue? {
     var lagging = operationResult.deliveries.filter(\.isPending).map(\.node)
     guard !lagging.isEmpty else { return nil }
     // Its instance may have been identified since the click was judged.
     let click = cluster.operations[operationResult.operation.id]
-    let behind = records.lastListings(after: click, pendingOn: lagging).filter {
-      $0.isShown != false
-    }
-    lagging = lagging.filter(behind.map(\.node).contains)
-    let certain = behind.filter { $0.isShown == true }.map(\.node).filter(lagging.contains)
+    let ending = ending(of: click, pendingOn: lagging)
+    lagging = ending.nodes { !$0.isKnownUnlisted }.filter(lagging.contains)
+    let certain = ending.nodes(where: \.isStillListed).filter(lagging.contains)
     guard !lagging.isEmpty, !certain.isEmpty || end < cluster.requests.windowEnd(click) else {
       return nil
     }
-    var open = UnresolvedIssue(.neverArrived, of: click, [], since: nil)
+    var open = UnresolvedIssue(.neverArrived, of: click)
     (open.nodes, open.isCertain) = (certain.isEmpty ? lagging : certain, !certain.isEmpty)
     return open
   }
 
-  /// True if the reason is certain enough for a task.
-  private func isProved(
-    _ reason: UnresolvedIssue.Reason, _ operationResult: OperationResult, _ back: [Delivery]
-  ) -> Bool {
-    guard reason == .undone || reason == .registeredAgain else { return true }
-    // The request that put it online may be in logs that were not read.
-    guard cluster.coverage.unreadMemberCount(at: end) == 0 else { return false }
-    if reason == .registeredAgain { return operationResult.operation.kind == .delete }
-    if operationResult.fate.lostStateAt != nil { return true }
-    // Only naming-server.log tells a lost offline from one that Nacos deleted after its instance had left.
-    guard
-      operationResult.operation.kind != .offline
-        || back.contains(where: { cluster.coverage.has(.namingServer, on: $0.node) })
-    else { return false }
-    // A reappeared gRPC instance may have another port, unless a line names the cause.
-    return !back.contains { $0.back.map { cluster.names.isConnection($0.client) } ?? false }
-      || operationResult.findings.contains { $0.severity == .critical && $0.verdict >= .likely }
-  }
-
   /// An issue to check if the operation went wrong and the instance's final state is unknown; otherwise nil.
-  private mutating func unknown(
-    _ operationResult: OperationResult, _ back: [Delivery],
-    _ standings: [LastListing]
-  ) -> UnresolvedIssue? {
-    let operation = operationResult.operation
+  private mutating func unknown(_ result: OperationResult, _ returns: [Return], _ ending: Ending)
+    -> UnresolvedIssue?
+  {
+    let operation = result.operation
     // A node drops the copy of a closed connection by itself, so only lines that still show it make a task.
-    let behind = operation.via == .grpc ? [] : operationResult.deliveries.filter(\.isBehind)
-    let wrong = (back + behind).map(\.node)
-    if !standings.isEmpty, !standings.contains(where: \.isHeld) {
-      departures[operation.id] = min(end, standings.compactMap(\.since).max() ?? .distantPast)
+    let behind = operation.via == .grpc ? [] : result.deliveries.filter(\.isBehind)
+    let wrong = returns.map(\.node) + behind.map(\.node)
+    if !ending.nodes.isEmpty, ending.nodes(where: \.isHeld).isEmpty {
+      let left = ending.nodes.map { ending.record.lastSteps[$0].from }.max() ?? .distantPast
+      departures[operation.id] = min(end, left)
     }
-    let unknown = standings.filter {
-      $0.isShown == nil && $0.reason != .tooRecent && wrong.contains($0.node)
-    }
+    let unknown = ending.nodes { !$0.isKnownUnlisted && $0.reason != .tooRecent }.filter(
+      wrong.contains)
     if !unknown.isEmpty, operation.kind != .offline || !isReplaced(operation, at: end) {
-      return UnresolvedIssue(
-        .unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
+      return issue(.unknown, of: operation, on: unknown, ending, since: returns.map(\.from).min())
     }
-    if operation.kind == .offline, standings.contains(where: { $0.step.state == .offline }) {
+    if operation.kind == .offline, !ending.nodes(where: { $0.state == .offline }).isEmpty {
       offlinesInForce.insert(operation.id)
     }
-    if standings.contains(where: { $0.isShown == false })
-      || hasDisconnected(after: operation)
-    {
+    let isUnapplied = !operation.wasAccepted && !result.deliveries.contains { $0.state == .applied }
+    if !ending.nodes(where: \.isKnownUnlisted).isEmpty || hasDisconnected(after: operation) {
       done.insert(operation.id)
-    } else if operationResult.fate.hadNoEffect {
-      return UnresolvedIssue(.nothingRemoved, of: operation, standings, since: nil)
-    } else if !operation.wasAccepted, operation.kind != .deregister,
-      !operationResult.deliveries.contains(where: { $0.state == .applied }),
-      !isReplaced(operation, at: end)
-    {
-      return UnresolvedIssue(.unknown, of: operation, standings, since: nil)
+    } else if result.fate.hadNoEffect {
+      return issue(.nothingRemoved, of: operation, on: ending.nodes, ending)
+    } else if isUnapplied, operation.kind != .deregister, !isReplaced(operation, at: end) {
+      return issue(.unknown, of: operation, on: ending.nodes, ending)
     }
     return nil
   }
@@ -428,39 +447,43 @@ package struct UnfinishedRequests {
 
   /// The reason why the instance is still listed, and when it reappeared, if it did.
   private func reason(
-    _ operationResult: OperationResult, _ back: [Delivery],
-    _ standings: [LastListing]
-  ) -> (UnresolvedIssue.Reason, Instant?) {
+    _ result: OperationResult, _ returns: [Return], on nodes: [NodeID], _ ending: Ending
+  )
+    -> (UnresolvedIssue.Reason, Instant?)
+  {
     // A failed request removed nothing, so nothing came back.
-    if !operationResult.operation.wasAccepted { return (.failed, nil) }
-    switch operationResult.operation.miss {
+    if !result.operation.wasAccepted { return (.failed, nil) }
+    switch result.operation.miss {
     case .kind: return (.otherKind, nil)
     case .cluster: return (.otherCluster, nil)
     case .twin: return (.twin, nil)
     case nil: break
     }
-    let shown = Set(standings.map(\.node))
+    // A node that dropped the instance and got it back still lacks the offline until Raft reaches it.
+    let isNeverArrived = nodes.allSatisfy { node in
+      let delivery = result.deliveries[node]
+      let lacksLeader = ending.record.lastSteps[node].reason == .noLeader
+      return delivery.isPending || delivery.lackedMs > Tolerance.usualSync && lacksLeader
+    }
+    if isNeverArrived { return (.neverArrived, nil) }
     // On a shared host, the node that shows the return may not be the one that certainly lists the instance.
-    let own = back.filter { shown.contains($0.node) }
-    let returned = (own.isEmpty ? back : own).compactMap(\.back)
-    if let first = returned.map(\.from).min() {
+    let own = returns.preferring { nodes.contains($0.node) }
+    if let first = own.map(\.from).min() {
       let isNew =
-        returned.allSatisfy { $0.kind == .appeared }
-        && !operationResult.findings.contains { $0.rule == .undoneByPeer && $0.verdict >= .likely }
+        own.allSatisfy(\.isRegistration) && !result.fate.isUndoneByPeer
+        && result.fate.lostStateAt == nil
       return (isNew ? .registeredAgain : .undone, first)
     }
-    if operationResult.fate.hadNoEffect {
-      return (.withoutEffect, nil)
-    }
-    if let expiry = operationResult.fate.lostStateAt {
-      return (.undone, max(expiry, standings.compactMap(\.since).min() ?? expiry))
+    if result.fate.hadNoEffect { return (.withoutEffect, nil) }
+    if let expiry = result.fate.lostStateAt {
+      return (
+        .undone, max(expiry, nodes.compactMap { ending.record.tracks[$0].since }.min() ?? expiry)
+      )
     }
     // Only the line that removed the instance shows a request over gRPC.
     let wasDone =
-      operationResult.operation.via == .grpc
-      || operationResult.deliveries.contains {
-        $0.state == .applied && !shown.contains($0.node)
-      }
+      result.operation.via == .grpc
+      || result.deliveries.contains { $0.state == .applied && !nodes.contains($0.node) }
     return (wasDone ? .neverArrived : .withoutEffect, nil)
   }
 
@@ -507,9 +530,11 @@ package struct UnfinishedRequests {
   /// An issue for an offline instance that an unrelated update put online, perhaps by accident.
   private mutating func putOnline(_ operationResult: OperationResult) -> UnresolvedIssue? {
     let operation = operationResult.operation
-    let shown = records.lastListings(after: operation).filter { $0.isShown == true }
-    return shown.isEmpty
-      ? nil : UnresolvedIssue(.updated, of: operation, shown, since: Citation(operation.opener).at)
+    let ending = ending(of: operation)
+    let nodes = ending.nodes(where: \.isStillListed)
+    return nodes.isEmpty
+      ? nil
+      : issue(.updated, of: operation, on: nodes, ending, since: Citation(operation.opener).at)
   }
 
   // MARK: clicks that failed
@@ -521,7 +546,7 @@ package struct UnfinishedRequests {
     let click = results[index].operation
     guard let span = click.span else { return [] }
     let service = click.candidates.first?.service ?? click.service
-    var unnamed = UnresolvedIssue(.unnamed, of: click, [], since: nil)
+    var unnamed = UnresolvedIssue(.unnamed, of: click)
     (unnamed.subject.service, unnamed.isRetried) = (service, retries.follow(click, in: service))
     guard !click.candidates.isEmpty else {
       return unnamed.isRetried && service.isNone ? [] : [unnamed]
@@ -534,8 +559,9 @@ package struct UnfinishedRequests {
       meant.client = candidate.instance.isNone ? candidate.client : .none
       // A later request for this instance is judged by itself.
       if let later = last[TargetKey(meant)], began(later) > span.from { continue }
-      let shown = records.lastListings(after: meant).filter { $0.isShown == true }
-      if !shown.isEmpty { left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil)) }
+      let ending = ending(of: meant)
+      let nodes = ending.nodes(where: \.isStillListed)
+      if !nodes.isEmpty { left.append(issue(.unnamed, of: meant, on: nodes, ending)) }
     }
     let namesAll = left.count == targets.count && left.count <= UnfinishedRequests.maxCandidates
     guard unnamed.isRetried || namesAll || left.isEmpty else { return [unnamed] }
@@ -545,5 +571,23 @@ package struct UnfinishedRequests {
       left[index].isRetried = unnamed.isRetried
     }
     return left
+  }
+}
+
+extension OperationResult {
+  /// True if the request got an error or named another instance.
+  fileprivate var hasFailed: Bool { !operation.wasAccepted || operation.miss != nil }
+}
+
+extension ListingStep {
+  /// A request that timed out is not known to have changed anything.
+  fileprivate var isStillListed: Bool { state.isListed == true || reason == .failedWrite }
+
+  fileprivate var isKnownUnlisted: Bool { state.isListed == false || reason == .neverRegistered }
+
+  /// False if the instance has left the node, or none of its lines shows it any more.
+  fileprivate var isHeld: Bool {
+    state != .gone
+      && ![.beforeLogs, .neverRegistered, .noNamingLog, .unnamedDeparture].contains(reason)
   }
 }

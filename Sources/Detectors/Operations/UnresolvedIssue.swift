@@ -93,16 +93,15 @@ package struct UnresolvedIssue: Sendable {
 extension UnresolvedIssue {
   /// Creates an issue for an operation whose instance is still listed on the given nodes.
   init(
-    _ reason: Reason, of operation: Operation, _ standings: [LastListing],
-    since: Instant?
+    _ reason: Reason, of operation: Operation, on nodes: [NodeID] = [], since: Instant? = nil
   ) {
     self.init(
       kind: .stillShown, reason: reason, isCertain: false, identified: operation.identified,
       subject: Finding.Subject(operation),
-      nodes: standings.map(\.node), since: since ?? operation.span?.from ?? operation.opener.at,
+      nodes: nodes, since: since ?? operation.span?.from ?? operation.opener.at,
       operation: operation.id, asked: operation.kind,
       operated: (operation.requested ?? operation.executed)?.node ?? .none,
       status: operation.status, remote: operation.remote,
-      evidence: [Citation(operation.opener)] + standings.compactMap(\.evidence))
+      evidence: [Citation(operation.opener)])
   }
 }

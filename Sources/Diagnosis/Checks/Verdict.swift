@@ -31,9 +31,11 @@ extension Diagnosis {
     package let hasTrouble: Bool
     /// True if it has none, but some outside the subject may have reached it unseen.
     package let mayHaveTrouble: Bool
+    private let hasLateChange: Bool
 
     package var isAllClear: Bool {
-      isFullyRead && !lacksOlderLogs && basis.showsAllIsWell && !hasTrouble && !mayHaveTrouble
+      let isWhole = isFullyRead && !lacksOlderLogs && basis.showsAllIsWell
+      return isWhole && !hasTrouble && !mayHaveTrouble && !hasLateChange
     }
 
     fileprivate init(_ diagnosis: Diagnosis, _ claim: Claim) {
@@ -51,6 +53,7 @@ extension Diagnosis {
         facts.hasSeriousRisk
         || isPastRelevant && !(diagnosis.incidents.isEmpty && diagnosis.tasks.isEmpty)
       mayHaveTrouble = isPastRelevant && (facts.hiddenTaskCount > 0 || facts.mayHideHarm)
+      hasLateChange = isPastRelevant && facts.hasLateChange
     }
   }
 

@@ -77,7 +77,7 @@ extension FactsBuilder {
     // The changes of one instance share their strings.
     var subjects: [InstanceKey: Facts.Subject] = [:]
     explanations.table.eachChange(over: limitMs) { one in
-      let at = one.line.at
+      let at = max(one.line.at, one.change.made.lowerBound)
       guard listsTimelyChanges || one.deliveries.contains(where: { $0.lackedMs > limitMs }),
         selection.includes(
           from: at, to: one.deliveries.reduce(at) { max($0, $1.from ?? at + $1.lackedMs) }),

@@ -5,12 +5,31 @@ import Primitives
 
 // Problems of nodes and network links, and the outages that the statuses of pods show.
 extension FactsBuilder {
+  /// The lines that decide a cause; for a closed sync port, the last of them shows that Raft still worked.
+  func decidingLines(of problem: NodeProblem, _ results: [OperationResult]) -> (
+    lines: [Citation], failing: Direction?
+  ) {
+    let (lines, failing) = cluster.links.decidingLines(of: problem)
+    guard problem.cause == .syncPort, let node = problem.nodes.first else {
+      return (lines, failing)
+    }
+    let offline = results.borrowed.first { result in
+      guard result.operation.kind == .offline, problem.period.contains(result.operation.start)
+      else { return false }
+      return result.deliveries[node].to.happened(by: problem.ended)
+    }
+    // Raft logs no success, but a node logs each leader that it follows.
+    let leader = cluster.history(of: node).leader(of: RaftGroup.instanceMetadata.rawValue)?.line
+    let success = offline?.deliveries[node].evidence.last ?? leader
+    return (lines + [success].compactMap(\.self).filter { $0.at <= problem.ended }, failing)
+  }
+
   /// Names a node problem, and resolves the indices of its findings to ids.
-  func nodeProblem(_ problem: NodeProblem) -> Facts.NodeProblem {
+  func nodeProblem(_ problem: NodeProblem, _ results: [OperationResult]) -> Facts.NodeProblem {
     let consequences = problem.findings.map { facts.findings[$0] }
     var details = details(of: problem)
     details.malfunctions = consequences.filter { $0.isMalfunction && $0.isOngoing }
-    let deciding = cluster.links.decidingLines(of: problem)
+    let deciding = decidingLines(of: problem, results)
     details.probe = deciding.failing.flatMap { probe(of: $0, for: problem) }
     var made = Facts.NodeProblem(details)
     made.id = id(of: problem)

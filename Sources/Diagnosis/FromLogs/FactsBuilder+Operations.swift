@@ -35,6 +35,12 @@ extension FactsBuilder {
       differential: convertCauses(result.differential),
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence),
       signsOfLife: signsOfLife(after: result))
+    made.hasLostState = result.fate.lostStateAt != nil
+    made.returns = result.returns.filter(\.isCertain).map { one in
+      Facts.Return(
+        node: nodeName(one.node), afterMs: one.afterMs,
+        lastedMs: one.until.map { max(0, $0 - one.from) })
+    }
     // A failed request that was not forwarded has no evidence of being executed.
     if made.executedAt == nil, operation.wasAccepted {
       made.executedAt = operation.requested.map(moment)

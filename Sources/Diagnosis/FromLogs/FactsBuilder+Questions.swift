@@ -7,22 +7,8 @@ extension FactsBuilder {
   /// Nil if nothing shows that the target's process ran on.
   func signsOfLife(after result: OperationResult) -> Facts.SignsOfLife? {
     let operation = result.operation
-    guard operation.kind.hides, operation.wasAccepted, operation.via != .grpc,
-      var signs = signsOfLife(of: operation.instance, operation.client, operation.service, result)
-    else { return nil }
-    // A node that never got the change lists the instance for that reason, whatever the client does.
-    let returns = result.deliveries.filter { $0.state != .notApplied }.compactMap(\.back)
-    signs.mayHaveReturned = result.fate.lostStateAt != nil
-    guard let tally = result.heartbeats.first else {
-      signs.returnedAt = result.fate.isHarmful ? returns.map(\.changedAt).min()?.milliseconds : nil
-      return signs
-    }
-    // A longer list alone may be the effect of a click that put the instance online.
-    let isExplained = operation.kind.isRemoval || result.fate.verdict ?? .possible >= .likely
-    let shown = returns.filter { isExplained || $0.basis != .pushGap }.map(\.changedAt).min()
-    let isBlind = operation.kind.isRemoval || result.deliveries.allSatisfy { $0.end == .unknown }
-    signs.returnedAt = (shown ?? (isBlind ? tally.revival?.at : nil))?.milliseconds
-    return signs
+    guard operation.kind.hides, operation.wasAccepted, operation.via != .grpc else { return nil }
+    return signsOfLife(of: operation.instance, operation.client, operation.service, result)
   }
 
   /// The same for an instance that a click may have taken offline.

@@ -147,7 +147,7 @@ package final class FactsBuilder {
   private func addResults(_ shown: Shown, _ results: [OperationResult], _ table: ListingTable) {
     let index = NodeProblemIndex(shown.problems)
     facts.findings = findings(shown.findings, shown.problems)
-    facts.nodeProblems = shown.problems.map(nodeProblem)
+    facts.nodeProblems = shown.problems.map { nodeProblem($0, results) }
     let explanations = DelayExplanations(index, table)
     facts.operations = operations(at: shown.operations, in: results, explanations)
     facts.providerChanges = providerChanges(explanations, findings: shown.rows)
@@ -255,7 +255,7 @@ package final class FactsBuilder {
   private func cite(_ shown: Shown, _ results: [OperationResult], _ table: ListingTable) {
     evidence.maxCount = maxListLength
     for problem in shown.problems {
-      evidence.cite(cluster.links.decidingLines(of: problem).lines + problem.evidence)
+      evidence.cite(decidingLines(of: problem, results).lines + problem.evidence)
     }
     for issue in shown.issues + shown.retriedClicks { evidence.cite(issue.evidence) }
     for finding in shown.findings {
@@ -276,10 +276,8 @@ package final class FactsBuilder {
   private func cite(_ result: OperationResult) {
     evidence.cite(result.operation.evidence)
     for tally in result.heartbeats where answersQuestions { evidence.cite(tally.evidence) }
-    result.deliveries.borrowed.visit { delivery in
-      evidence.cite(delivery.evidence)
-      if let back = delivery.back { evidence.cite(back.evidence) }
-    }
+    result.deliveries.borrowed.visit { evidence.cite($0.evidence) }
+    for one in result.returns { evidence.cite(one.evidence) }
     for cause in result.differential where !cause.evidence.isEmpty { evidence.cite(cause.evidence) }
     for candidate in result.operation.candidates { evidence.cite(candidate.evidence) }
   }

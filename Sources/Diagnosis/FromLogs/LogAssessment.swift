@@ -5,7 +5,8 @@ package import Primitives
 
 /// The first step of an assessment: the conclusions that need all findings and the cluster state at once.
 ///
-/// Afterwards, only a sighting changes a finding: it ends one that a node's own answer refutes.
+/// Afterwards, `FactsBuilder` only lowers the findings that a wrong listing restates, and a sighting ends one that a
+/// node's own answer refutes.
 package struct LogAssessment {
   /// What the run knows about its input besides the lines.
   package struct Context {

@@ -8,7 +8,7 @@ package struct HostDeparture {
     package var subject: Facts.Subject
     package var leftAt: Int64
     /// When the first node had the instance again; nil if none did.
-    package var returnedAt: Int64?
+    package var registeredAgainAt: Int64?
     package var evidence: [String]
   }
 
@@ -89,12 +89,13 @@ package struct HostDeparture {
         // A stop or a sleep of the node ends the period too.
         let back = node.periods[index...].first { [.shown, .offline].contains($0.state) }
         return Instance(
-          subject: timeline.subject, leftAt: at, returnedAt: back?.from, evidence: period.evidence)
+          subject: timeline.subject, leftAt: at, registeredAgainAt: back?.from,
+          evidence: period.evidence)
       }
     }
     return simultaneous(byNode.flatMap(\.self)).compactMap { copies in
       var first = copies[0]
-      first.returnedAt = copies.compactMap(\.returnedAt).min()
+      first.registeredAgainAt = copies.compactMap(\.registeredAgainAt).min()
       let window = Facts.Interval(from: first.leftAt, to: first.leftAt + windowMs)
       if timeline.removalPeriods.contains(where: window.overlaps) { return nil }
       let stayed = timeline.nodes.lazy.flatMap(\.periods).contains { period in

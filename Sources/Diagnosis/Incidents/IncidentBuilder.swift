@@ -233,7 +233,9 @@ package struct IncidentBuilder {
   private func interval(of incident: Incident) -> Facts.Interval {
     var all = incident.nodeProblems.map(\.interval)
     if let departure = incident.departure {
-      all += departure.instances.map { .init(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt) }
+      all += departure.instances.map {
+        .init(from: $0.leftAt, to: $0.registeredAgainAt ?? $0.leftAt)
+      }
     }
     all += incident.unresolvedIssues.map { .init(at: $0.since) }
     all += incident.operations.borrowed.map { .init(at: $0.began) }

@@ -1,7 +1,21 @@
 package import Cluster
+import Events
 package import Primitives
 
 extension Facts {
+  /// The longest delay that is not late, in ms: the given limit, or the version's normal delay and our tolerance.
+  package var lateMs: Int64 {
+    lateLimitMs ?? Tolerance(isV1: scope.writers.contains(where: \.isV1)).late
+  }
+
+  /// True if some node certainly lacked a change for longer than that.
+  var hasLateChange: Bool {
+    let limitMs = lateMs
+    let isLate = { (one: Delivery) in one.isCertain && one.milliseconds > limitMs }
+    return operations.borrowed.contains { $0.deliveries.contains(where: isLate) }
+      || providerChanges.borrowed.contains { $0.deliveries.contains(where: isLate) }
+  }
+
   /// What became of one change on one node.
   ///
   /// Every output takes its delays from these.
@@ -38,6 +52,15 @@ extension Facts {
     package var milliseconds: Int64 { max(0, leastMs ?? 0) }
 
     package var isCertainlyOverdue: Bool { isOverdue && isCertain }
+  }
+
+  /// A node certainly listed an instance again after its offline or removal.
+  package struct Return: Sendable {
+    package let node: InputText
+    /// The time from the request.
+    package let afterMs: Int64
+    /// How long it was back; nil if the logs do not show its end.
+    package let lastedMs: Int64?
   }
 
   /// A registration or departure that no request accounts for.

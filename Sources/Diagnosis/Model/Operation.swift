@@ -26,6 +26,9 @@ extension Facts {
     /// The previous weight (if known) and the new one, for an `update` that set the weight.
     package var weight: (from: Double?, to: Double)?
     package var deliveries: [Delivery] = []
+    package var returns: [Return] = []
+    /// True if Nacos deleted the offline state, which the next list that it builds will show.
+    package var hasLostState = false
     package var differential: [Cause] = []
     /// Up to eight guesses at what an unidentified `write` request did, best first.
     package var candidates: [OperationCandidate] = []

@@ -27,9 +27,5 @@ extension Facts {
 
     package var heartbeats: Heartbeats?
     package var connection: Connection?
-    /// When the instance was listed again, although nobody had asked for that.
-    package var returnedAt: Int64?
-    /// True if Nacos deleted the offline state, which the next list that it builds will show.
-    package var mayHaveReturned = false
   }
 }

@@ -26,7 +26,7 @@ package struct HeartbeatsOutput: QuestionOutput {
     let header =
       ["effect", "back_after_ms", "at", "request"] + CSVCells.subjectHeader
       + ["by", "via", "count", "first", "last", "sender", "connection", "open_ms"]
-      + ["refused", "listed_on", "candidates"]
+      + ["refused", "listed_on", "candidates", "back_for_ms"]
     let rows =
       answer.requests + answer.connections.filter { $0.heartbeats == nil }
       + answer.rows.filter { !$0.ranOn }
@@ -40,7 +40,9 @@ package struct HeartbeatsOutput: QuestionOutput {
         all += [cells.text(senders[operation.id]), cells.text(row.connection?.client)]
         all += [cells.number(row.connection?.openMs), cells.number(beats?.refusedCount)]
         let lists = [row.listed.nodes, row.candidates.compactMap(\.subject.address)]
-        return all + lists.map { $0.map(cells.text).joined(separator: " ") }
+        return all + lists.map { $0.map(cells.text).joined(separator: " ") } + [
+          cells.number(row.backForMs)
+        ]
       }
   }
 
@@ -91,6 +93,7 @@ extension JSONWriter {
     member("via", operation.via)
     member("effect", row.effect)
     member("backAfterMs", row.backAfterMs)
+    member("backForMs", row.backForMs)
     member("listedOn", row.listed.nodes)
     objects("candidates", row.candidates) { json, candidate in
       json.member("ip", candidate.subject.ip)

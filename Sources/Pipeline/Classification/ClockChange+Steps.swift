@@ -2,7 +2,6 @@ import Events
 import Primitives
 
 extension ClockChange {
-
   /// Returns the changes that remove a node's steps, which are in time order, from its timestamps.
   static func removing(_ steps: [ClockStep]) -> [ClockChange] {
     var ahead: Int64 = 0

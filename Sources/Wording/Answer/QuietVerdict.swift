@@ -1,6 +1,5 @@
 /// Words the verdict on facts without findings.
 struct QuietVerdict: SectionBuilder {
-
   let wording: Wording
 
   var verdict: ShortAnswer.Verdict {

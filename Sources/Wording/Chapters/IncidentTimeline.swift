@@ -138,7 +138,7 @@ struct IncidentTimeline: IncidentPart {
     switch problem.kind {
     case .split, .oneWay, .lossy: .networkEnds(nodes: nodes)
     case .majorityLost: .majorityBack
-    case .heapFull: .slowEnds(nodes: nodes)
+    case .heapFull: .heapEnds(nodes: nodes)
     case .outOfFiles: .filesEnd(nodes: nodes)
     case .database: .databaseBack(nodes: nodes)
     case .diskFull: .diskEnds(nodes: nodes)
@@ -151,7 +151,7 @@ struct IncidentTimeline: IncidentPart {
 
   private func hostDeparture() -> [Milestone] {
     guard let departure = incident.departure else { return [] }
-    let returns = departure.instances.compactMap(\.returnedAt)
+    let returns = departure.instances.compactMap(\.registeredAgainAt)
     let leaves = WordingMilestone.hostLeaves(count: departure.instances.count, host: departure.host)
     let back = WordingMilestone.hostReturns(count: returns.count, host: departure.host)
     return milestone(at: min(departure.at, incident.interval.from ?? .max), .essential, leaves)

@@ -133,7 +133,7 @@ package struct PostMortem: WordingClient {
     return shown.prefix(Self.maxChapters).map { IncidentChapter(incident: $0, wording: wording) }
   }
 
-  /// A chapter that is too long loses its table of connections, and then its chart.
+  /// A chapter that is too long loses its table of connections, then its chart, and then rows of its impact.
   private func blocks(of chapter: IncidentChapter, maxLines: Int) -> [DocumentBlock] {
     func blocks(_ detail: IncidentChapter.Detail) -> [DocumentBlock] {
       guard hasSeveralIncidents else { return chapter.parts(level: 2, detail) }
@@ -154,7 +154,9 @@ package struct PostMortem: WordingClient {
       detail[keyPath: part] = false
       all = blocks(detail)
     }
-    return all
+    guard MarkdownReport.lineCount(all) > maxLines else { return all }
+    detail.maxRows = Self.maxRows.other
+    return blocks(detail)
   }
 
   // MARK: ending

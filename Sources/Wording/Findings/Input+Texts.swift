@@ -54,7 +54,6 @@ extension Facts.UnevaluatedRule {
 }
 
 extension Facts {
-
   /// Why the answers to a `nacos://` source do not cover every member, for a check that found `lacksAnswers`.
   var missingAnswers: Message? {
     guard let registry else { return nil }

@@ -29,7 +29,6 @@ extension FollowMessage {
 
   /// The message for a chat; nil for operations, counts and the summary, which are only printed.
   package func alert(_ options: RenderOptions) -> Alert? {
-
     let time = TimeFormatter.second(at, of: source.diagnosis.facts)
     switch content {
     case .operation, .foldedOperations, .lateChange, .foldedLateChanges, .routine, .summary:

@@ -46,11 +46,20 @@ struct DelayGroups: SectionBuilder {
     return wording.questionTable([.delay, .at, .change, .instance, .lateOn], rows)
   }
 
-  /// The late nodes, such as "node1, node3; node2, still missing".
+  /// The late nodes, such as "node1, still missing; node2, node3 (40 s)", with the time of those that were much quicker.
   private func nodes(of change: LateChange) -> RichText {
-    let alike = change.grouped { $0.hasArrived ? nil : $0.delivery.end }
+    func isMuchQuicker(_ delay: SyncDelays.Delay) -> Bool {
+      2 * delay.milliseconds < change[0].milliseconds
+    }
+    let alike = change.grouped(by: isMuchQuicker).flatMap {
+      $0.grouped { $0.hasArrived ? nil : $0.delivery.end }
+    }
     return alike.map { delays -> RichText in
-      let names = wording.list(delays.map(\.node).sorted())
+      var names = wording.list(delays.map(\.node).sorted())
+      if isMuchQuicker(delays[0]) {
+        let time = delayWording.figure(delays[0].bounds)
+        names = words(WordingDelay.withTime(nodes: names, time: time))
+      }
       guard !delays[0].hasArrived else { return names }
       let text = delays[0].delivery.end == .missing ? WordingDelay.stillMissing : WordingDelay.never
       return .toned(words(text(names)), .trouble)

@@ -30,8 +30,7 @@ package struct HeartbeatWording {
       let isKnown = !requests.contains { $0.effect == .unknown }
       if isKnown, answer.returnCount == 0 { sentences.append(.harmless) }
     } else if answer.returnCount == 0 {
-      let none: WordingBeats = wording.facts.filters.isEmpty ? .noRequest : .noSelectedRequest
-      sentences.append(answer.examinedCount + answer.unidentifiedCount == 0 ? none : .absent)
+      sentences.append(.absent)
     }
     if connectionCount > 0 { sentences.append(.connections(count: connectionCount)) }
     return sentences.map { words($0) }.joined(separator: words.gap)
@@ -52,7 +51,9 @@ package struct HeartbeatWording {
       .heartbeats, answer.outcome, answer.verdict, summary: summary, caveats: caveats, wording)
     let showsAll = wording.options.showsAll || wording.narrowedTo != nil
     var counts: [RichText] = []
-    for rows in answer.rows.filter({ showsAll || $0.ranOn }).grouped(by: \.effect) {
+    for rows in answer.rows.filter({ showsAll || $0.ranOn || $0.effect == .cameBack }).grouped(
+      by: \.effect)
+    {
       let effect = rows[0].effect
       guard showsAll || effect.isNotable else {
         let count = effect == .unknown ? WordingBeats.unknownCount : WordingBeats.normalCount
@@ -88,7 +89,7 @@ package struct HeartbeatWording {
     let signs =
       row.heartbeats.map { heartbeats($0, from: sender) } ?? row.connection.map(connection)
     let silence = row.subject.ip == nil ? WordingBeats.noCandidate : .silent
-    return [effect(of: row), signs ?? words(silence)]
+    return [effect(of: row), end(ofReturn: row), signs ?? words(silence)]
   }
 
   private func effect(of row: Row) -> RichText? {
@@ -112,6 +113,10 @@ package struct HeartbeatWording {
     case .stayedOffline: text = row.kind == .offline ? .stayedOffline : .stayedRemoved
     }
     return .toned(words(text), row.effect.isHarmful ? .trouble : nil)
+  }
+
+  private func end(ofReturn row: Row) -> RichText? {
+    row.backForMs.map { words(WordingBeats.backFor(time: RoundedDuration(atLeastOneSecond: $0))) }
   }
 
   private func heartbeats(_ beats: Facts.SignsOfLife.Heartbeats, from sender: InputText?)

@@ -35,6 +35,7 @@ struct MechanismWording: SectionBuilder {
   private func drop(of row: Facts.WrongListing, on nodes: Message) -> WordingMechanismCause {
     switch row.drop {
     case .heartbeats: .heartbeatsLost
+    case .clock: .clockJumped
     case .connection: .connectionLost
     case .copy: .copyRemoved(nodes: nodes)
     case nil: .dropped(nodes: nodes)

@@ -150,9 +150,11 @@ struct IncidentImpact: IncidentPart {
 
   private func departedInstances() -> [RichText] {
     guard let departure = incident.departure else { return [] }
-    return departure.instances.grouped { $0.returnedAt == nil }.map { alike in
+    return departure.instances.grouped { $0.registeredAgainAt == nil }.map { alike in
       let names = names(alike.map(\.subject.serviceOnly))
-      let times = alike.compactMap { instance in instance.returnedAt.map { $0 - instance.leftAt } }
+      let times = alike.compactMap { instance in
+        instance.registeredAgainAt.map { $0 - instance.leftAt }
+      }
       guard !times.isEmpty else { return say(.hostLeft(host: departure.host, names: names)) }
       return say(
         .hostReturned(duration: wording.lasting(times), host: departure.host, names: names))

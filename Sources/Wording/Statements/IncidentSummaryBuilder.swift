@@ -180,7 +180,7 @@ struct IncidentSummaryBuilder: WordingClient {
     let what = dated(say(.hostLeft(count: services.count, host: host)), at: departure.at)
     draft.add(.cause, causeOfDeparture(of: host))
     draft.add(.harm, what)
-    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
+    let returns = services.compactMap { $0.compactMap(\.registeredAgainAt).min() }
     let time = returns.max().map { duration($0 - departure.at) }
     draft.add(.state, say(time.map { .hostBack(count: returns.count, time: $0) } ?? .hostNotBack))
     let stillEmpty = incident.findings.borrowed.filter { $0.isStillEmpty }

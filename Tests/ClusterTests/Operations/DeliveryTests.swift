@@ -18,6 +18,15 @@ struct EffectTests {
     return clusterState.deliveries.all(of: clusterState.operations[number])
   }
 
+  /// The returns after the first operation.
+  private static func returns(_ scene: Scenario, to end: Double? = nil) throws -> [Return] {
+    let cluster = scene.play(to: end)
+    let operation = try #require(cluster.operations.all.first)
+    let service = ClusterHistory(cluster, problems: [], until: cluster.now).of(operation.service)
+    return cluster.deliveries.returns(
+      of: operation, cluster.deliveries.all(of: operation), service, service.history(of: operation))
+  }
+
   private static func words(_ deliveries: [Delivery]) -> [String] {
     deliveries.map {
       [$0.state.rawValue, $0.reason?.rawValue].compactMap { $0 }.joined(separator: " ")
@@ -49,7 +58,8 @@ struct EffectTests {
     #expect(deliveries[0].delayLow == -70)
     #expect(deliveries[0].delayHigh == 1_130)
     #expect(
-      deliveries.allSatisfy { $0.basis == .pushGap && $0.evidence.count == 1 && $0.back == nil })
+      deliveries.allSatisfy { $0.basis == .pushGap && $0.evidence.count == 1 })
+    #expect(try Self.returns(scene).isEmpty)
   }
 
   @Test("A node whose later lists still show the instance has not applied the offline")
@@ -211,10 +221,9 @@ struct EffectTests {
     scene.disconnect(2, Self.client, at: 90)
     scene.push(2, "orders", 0, of: 0, at: 90.6)
     scene.change(2, "orders", Self.client, at: 100)
-    let deliveries = try Self.deliveries(scene, to: 120)
-    #expect(
-      deliveries[0].back?.kind == .shownAgain && deliveries[0].back?.from == Scenario.at(89.94))
-    #expect(deliveries[1].back == nil && deliveries[2].back == nil)
+    let returns = try Self.returns(scene, to: 120)
+    #expect(returns.map(\.from) == [Scenario.at(89.94)])
+    #expect(returns.map(\.isRegistration) == [false])
   }
 
   @Test("A requested online is not a reappearance")
@@ -223,7 +232,7 @@ struct EffectTests {
     scene.pushAll("orders", 0, of: 1, at: 31)
     scene.put(2, "orders", Self.a, enabled: true, at: 60.1)
     scene.pushAll("orders", 1, of: 1, at: 61)
-    #expect(try Self.deliveries(scene).allSatisfy { $0.back == nil })
+    #expect(try Self.returns(scene).isEmpty)
     let second = try Self.deliveries(scene, of: 1)
     #expect(Set(Self.words(second)) == ["applied"])
     #expect(second.allSatisfy { $0.end == .arrived && $0.basis == .pushGap })
@@ -380,10 +389,10 @@ struct EffectTests {
     scene.push(3, "orders", 0, of: 0, at: 65.6)
     scene.change(3, "orders", Self.client, at: 70)
     scene.push(3, "orders", 1, of: 1, at: 70.6)
-    #expect(try Self.deliveries(scene, to: 80)[2].backEnded == nil)
+    #expect(try Self.returns(scene, to: 80).map(\.until) == [nil])
     scene.push(3, "orders", 0, of: 1, at: 100)
-    let ended = try #require(try Self.deliveries(scene, to: 120)[2].backEnded)
-    #expect(ended.changedAt > Scenario.at(98))
+    let ended = try #require(try Self.returns(scene, to: 120).first?.until)
+    #expect(ended > Scenario.at(98))
   }
 
   @Test("Removing a hidden instance changes no list")
@@ -426,7 +435,8 @@ struct EffectTests {
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     scene.withdraw("orders", id, owner: 2, at: 200)
     let deliveries = try Self.deliveries(scene)
-    #expect(deliveries.allSatisfy { $0.state != .applied && $0.back == nil })
+    #expect(deliveries.allSatisfy { $0.state != .applied })
+    #expect(try Self.returns(scene).isEmpty)
   }
 
   @Test("A failed removal is not expected to change anything")
@@ -446,7 +456,7 @@ struct EffectTests {
     scene.publish("orders", "1795384840000_10.0.1.30_5001", owner: 1, at: 60)
     let deliveries = try Self.deliveries(scene)
     #expect(Self.words(deliveries) == ["applied", "applied", "applied"])
-    #expect(deliveries.allSatisfy { $0.back == nil })
+    #expect(try Self.returns(scene).isEmpty)
   }
 
   @Test("Unknown clock skew adds half a second of uncertainty on each side")

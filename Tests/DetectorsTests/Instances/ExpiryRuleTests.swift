@@ -34,6 +34,17 @@ struct ExpiryRuleTests {
     #expect(found.first?.from == NodeID(1) && found.first?.affected == [NodeID(3)])
   }
 
+  @Test("A clock that was just set forward explains the removal", arguments: [130.0, 60])
+  func clockStep(second: Double) {
+    var scene = Scenario()
+    scene.clockSteps[3] = [ClockStep(before: Scenario.at(second).milliseconds, sizeMs: 45_000)]
+    scene.beats(3, "orders", Self.a, from: 10, to: 200)
+    scene.expire(3, "orders", Self.a, at: 133.4)
+    let found = scene.judged(to: 150).findings(.expiredWhileBeating)
+    #expect(found.map { $0.measured[.offMs] } == [second == 130 ? 45_000 : nil])
+    #expect(found.map { $0.variant == .clock } == [second == 130])
+  }
+
   @Test("Heartbeats answered with 500 get their own variant")
   func refused() {
     var scene = Scenario()

@@ -235,6 +235,7 @@ struct PresentStatesTests {
     shop.register(address + "#true", at: 5)
     shop.scene.add(2, .unhealthy, .namingEvent, at: 40) {
       ($0.service, $0.instance) = ($1.service(instance), instance)
+      $0.a = Scenario.at(24).milliseconds
     }
     shop.scene.change(1, "stock", address + "#true", at: 41)
     for node in 1...2 { shop.scene.remove(node, "stock", address + "#true", at: 55) }
@@ -242,6 +243,23 @@ struct PresentStatesTests {
     #expect(shop.cells(of: address, at: 50) == "unhealthy unhealthy online")
     #expect(shop.status(of: address, at: 70)?.nodes.map(\.state.isListed) == [false, false, true])
     #expect(shop.cells(of: address, at: 90) == everywhere("online"))
+  }
+
+  @Test("A peer keeps an unhealthy mark until it logs the next copy")
+  func keptMark() {
+    var shop = Shop(subscribersOn: [])
+    let address = "10.4.0.3:9000"
+    let instance = shop.scene.instance("stock", address)
+    shop.register(address + "#true", at: 5)
+    for (kind, second) in [(EventKind.unhealthy, 40.0), (.healthy, 45)] {
+      shop.scene.add(2, kind, .namingEvent, at: second) {
+        ($0.service, $0.instance) = ($1.service(instance), instance)
+        $0.a = Scenario.at(24).milliseconds
+      }
+    }
+    for node in [1, 3] { shop.scene.change(node, "stock", address + "#true", at: 41) }
+    shop.scene.change(1, "stock", address + "#true", at: 46)
+    #expect(shop.cells(of: address, at: 90) == "online online unhealthy*")
   }
 
   @Test("In logs that begin after the registration, only a logged removal makes an instance gone")

@@ -112,6 +112,9 @@ struct LastRequestTests {
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3)
     scene.pushAll("orders", 2, of: 3, at: 31)
     scene.pushAll("orders", 3, of: 3, at: 50)
+    // A request that put it online may be in the access log of another node.
+    #expect(open(scene).map(\.isCertain) == [false])
+    scene.hasAccessLogs = true
     #expect(open(scene).map(\.isCertain) == [true])
     scene.hiddenPut(1, at: 70.3, api: 3)
     scene.pushAll("orders", 2, of: 3, at: 71)
@@ -136,6 +139,7 @@ struct LastRequestTests {
   @Test("One click explains one return, not two", arguments: [(0, 2, 2), (1, 2, 0), (2, 0, 0)])
   func returns(clicks: Int, left: Int, certain: Int) {
     var scene = Scenario()
+    scene.hasAccessLogs = true
     for service in ["orders", "carts"] {
       let address = service == "orders" ? Self.a : Self.addresses[1]
       scene.publish(service, address + "#true", owner: 2, at: 1)

@@ -54,6 +54,7 @@ extension Scenario {
     for _ in 0..<applicationCount { _ = clusterState.addApplication() }
     for node in clusterState.servers {
       clusterState.clocks.setClock(node, clocks[Int(node.rawValue)])
+      clusterState.clocks.steps[node] = clockSteps[Int(node.rawValue)]
       clusterState.routines.append(HeartbeatTable(source: SourceID(node.rawValue), node: node))
       if !members.isEmpty { clusterState.membership.seed(node, members: members) }
       if let minutes = zones[Int(node.rawValue)] {

@@ -27,6 +27,8 @@ package struct Scenario {
   package var hasAccessLogs = false
   /// Known time zones in minutes east of UTC, by node number.
   package var zones: [Int: Int] = [:]
+  /// The steps of the clocks, by node number; the events already have corrected times.
+  package var clockSteps: [Int: [ClockStep]] = [:]
   /// The periods in which a node writes no periodic lines.
   package var pauses: [(node: Int, from: Double, to: Double)] = []
   private var line: UInt32 = 0

@@ -19,7 +19,10 @@ Judged = dict[Place, list[Period]]
 
 
 def score(context: Context, options: Options) -> Result:
-    """With the option `logs`, only files that begin so are given, and `drop` is what that costs."""
+    """With the option `logs`, only files that begin so are given, and `drop` is what that costs.
+
+    With `without`, all but those are.
+    """
     result = over_captures(context, options, _score_capture).result(PERCENTAGES, counts=("rows",))
     if "logs" in options:
         whole = score(context, {"captures": options["captures"]}).figures
@@ -32,6 +35,8 @@ def _score_capture(context: Context, options: Options, capture: Path) -> Tally:
     truth, tally = Truth(capture), Tally()
     if "logs" in options:
         report = without.analyse(context, capture, without.other_files(capture, options["logs"]))
+    elif "without" in options:
+        report = without.analyse(context, capture, options["without"])
     else:
         report = tool.cached_report(context, *truth.sources(servers_only=True), statuses=(0, 1, 2))
     tally.check("rows", True)

@@ -4,8 +4,8 @@ import re
 from collections import defaultdict
 from urllib.parse import unquote
 
-from .logs import ACCESS_STAMP, access_time
-from .question_rows import LASTING_MS, SLACK_MS, is_about, operation_name, row_name, was_stopped
+from .logs import ACCESS_STAMP, access_time, epoch_ms
+from .question_rows import LASTING_MS, NEXT_CHANGES, SLACK_MS, is_about, operation_name, row_name, was_stopped
 from .tally import Tally
 from .tool import Json
 from .truth.capture import REMOVALS
@@ -38,6 +38,24 @@ def check(tally: Tally, truth: Truth, removals: list[Operation], table: Json) ->
         _check_connection(tally, truth, operation, is_grpc, connections)
         for row in requests + connections:
             _check_effect(tally, truth, operation, row)
+            _check_nodes(tally, truth, operation, row)
+    polled = {service for _, service, _ in truth.changes}
+    for row in table["requests"] + table["connections"]:
+        if row["subject"]["service"] in polled and truth.start <= epoch_ms(row["at"]) <= truth.end:
+            tally.check("asked", _was_asked(truth, row), row_name(row))
+
+
+def _was_asked(truth: Truth, row: Json) -> bool:
+    """Whether the row's request was made. The truth lacks those of real applications, but has their effect."""
+    if any(one.is_removal and is_about(row, one) and _own_part(row, one) for one in truth.operations):
+        return True
+    ips = {one["ip"] for one in (row["subject"], *row["candidates"])} - {None}
+    return any(
+        not change.is_listed and abs(change.seen - epoch_ms(row["at"])) <= LASTING_MS
+        for (_, service, instance), history in truth.changes.items()
+        if service == row["subject"]["service"] and host(instance) in ips
+        for change in history
+    )
 
 
 def _own_part(row: Json, operation: Operation) -> Json | None:
@@ -70,9 +88,8 @@ def _read_beats(truth: Truth) -> Beats:
 def _next_request(truth: Truth, operation: Operation) -> int:
     later = (
         row["t"]
-        for row in truth.actions
-        if (row.get("service"), row.get("instance")) == (operation.service, operation.instance)
-        and row["op"] in NEXT_REQUESTS
+        for row in truth.actions_on[operation.service, operation.instance]
+        if row["op"] in NEXT_REQUESTS
         and row.get("status") in (200, None)
         and row["t"] > operation.ended
     )
@@ -101,6 +118,11 @@ def _check_connection(tally: Tally, truth: Truth, operation: Operation, is_grpc:
         longest = truth.superseded_at(operation, stops=()) - operation.began
         is_right = is_grpc and row["openMs"] <= longest + SLACK_MS
         tally.check("connections-right", is_right, f"{row_name(row)}: {row['openMs']} of {longest} ms")
+        # The truth knows how long a client ran only if an action on its instance follows.
+        stop = truth.superseded_at(operation, stops=NEXT_CHANGES)
+        if is_right and operation.began + LASTING_MS <= stop < truth.end:
+            open_ms, ran = (_own_part(row, operation) or row)["openMs"] or 0, stop - operation.began
+            tally.check("connections-long", open_ms >= ran - SLACK_MS, f"{row_name(row)}: {open_ms} of {ran} ms")
 
 
 def _was_registered_by_http(truth: Truth, operation: Operation) -> bool:
@@ -136,10 +158,41 @@ def _check_effect(tally: Tally, truth: Truth, operation: Operation, row: Json) -
     named = set(row["listedOn"])
     match row["effect"]:
         case "came-back":
-            is_right = bool(truth.returns(operation))
+            is_right = bool(_returns(truth, operation))
         case "stayed-listed" | "never-left":
             is_right = may_be_late and kept | returned <= named and returned <= kept
         case effect:
             is_right = effect in NORMAL_EFFECTS and not kept and not returned
     truly = f"returned on {sorted(returned)}, kept by {sorted(kept)}"
     tally.check("effect", is_right, f"{operation_name(operation)}: {row['effect']} {sorted(named)}; {truly}")
+
+
+def _returns(truth: Truth, operation: Operation) -> set[str]:
+    """The nodes that listed the instance again. An offline still holds after the removal that follows it."""
+    end = truth.superseded_at(operation, stops=())
+    following = (
+        one
+        for one in truth.operations
+        if one.is_removal and (one.service, one.instance, one.began) == (operation.service, operation.instance, end)
+    )
+    return {*truth.returns(operation), *(node for one in following for node in _listing_after(truth, one))}
+
+
+def _listing_after(truth: Truth, removal: Operation) -> list[str]:
+    end = truth.superseded_at(removal, stops=())
+    return [
+        node
+        for node in truth.nodes
+        for change in truth.history(node, removal.service, removal.instance)
+        if change.is_listed and removal.began < change.seen <= end
+    ]
+
+
+def _check_nodes(tally: Tally, truth: Truth, operation: Operation, row: Json) -> None:
+    """Each node that a row names was slow, kept the instance, or listed it again."""
+    for node in row["listedOn"]:
+        if truth.history(node, operation.service, operation.instance):
+            effect = truth.effects(operation)[node]
+            was_prompt = effect.state == "applied" and effect.seen - operation.began <= SLACK_MS
+            is_right = not was_prompt or node in _returns(truth, operation)
+            tally.check("nodes", is_right, f"{operation_name(operation)} on {node}")

@@ -2,26 +2,33 @@
 
 from dataclasses import replace
 from pathlib import Path
+from typing import NamedTuple
 
 from . import heartbeat_rows, tool
 from .logs import epoch_ms
-from .question_rows import LASTING_MS, SLACK_MS, is_about, operation_name, row_name, was_stopped
+from .question_rows import (
+    LASTING_MS, NEXT_CHANGES, SLACK_MS, is_about, operation_name, row_name, was_answering, was_stopped,
+)
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
 from .tool import Json
-from .truth.cluster import PROVIDER_STOPS, Operation, Truth
+from .truth.cluster import Operation, Truth
 from .truth.listings import host
 
 PERCENTAGES = (
-    "late", "close", "on-time", "ordered", "never-right", "never-found", "beats", "silent",
-    "connections-found", "connections-right", "effect", "effect-known",
+    "late", "close", "on-time", "ordered", "delays-right", "never-right", "never-found", "never-long", "asked",
+    "beats", "silent", "connections-found", "connections-right", "connections-long", "effect", "effect-known", "nodes",
 )
 THRESHOLD_MS = 4000
 # Changes between these two delays may be on either side of the threshold.
 ON_TIME_MS = 3000
 LATE_MS = 5000
-# The actions that replace a change, although the truth has no operation for them.
-NEXT_CHANGES = (*PROVIDER_STOPS, "app-stop", "client-reregister")
+
+
+class Tables(NamedTuple):
+    sync: Json
+    sync_over_one_second: Json
+    heartbeats: Json
 
 
 def score(context: Context, options: Options) -> Result:
@@ -32,22 +39,38 @@ def score(context: Context, options: Options) -> Result:
 
 def _score_capture(context: Context, options: Options, capture: Path) -> Tally:
     truth, tally = Truth(capture), Tally()
+    if not options.get("healthy"):
+        return judge(truth, read_tables(context, truth))
+    tally.check("never-rows", True)
+    for row in _ask(context, truth, "sync", "--over", f"{THRESHOLD_MS}ms")["never"]:
+        tally.check("never-rows", False, row_name(row))
+    return tally
 
-    def ask(command: str, *arguments: str) -> Json:
-        sources = truth.sources(servers_only=True)
-        return tool.cached_report(context, command, *sources, *arguments, statuses=(0, 1, 2))
 
-    table = ask("sync", "--over", f"{THRESHOLD_MS}ms")
-    if options.get("healthy"):
-        tally.check("never-rows", True)
-        for row in table["never"]:
-            tally.check("never-rows", False, row_name(row))
-        return tally
+def _ask(context: Context, truth: Truth, command: str, *arguments: str) -> Json:
+    return tool.cached_report(context, command, *truth.sources(servers_only=True), *arguments, statuses=(0, 1, 2))
+
+
+def read_tables(context: Context, truth: Truth) -> Tables:
+    return Tables(
+        _ask(context, truth, "sync", "--over", f"{THRESHOLD_MS}ms"),
+        _ask(context, truth, "sync", "--over", "1s"),
+        _ask(context, truth, "heartbeats"),
+    )
+
+
+def judge(truth: Truth, tables: Tables) -> Tally:
+    tally = Tally()
     operations = [op for op in truth.operations if not op.has_failed and str(op.reply).endswith("ok")]
-    _check_order(tally, table["delays"], ask("sync", "--over", "1s")["delays"])
-    _check_delays(tally, truth, operations, table["delays"])
-    _check_never(tally, truth, operations, table["never"])
-    heartbeat_rows.check(tally, truth, [one for one in operations if one.is_removal], ask("heartbeats"))
+    _check_order(tally, tables.sync["delays"], tables.sync_over_one_second["delays"])
+    _check_delays(tally, truth, operations, tables.sync["delays"])
+    _check_never(tally, truth, operations, tables.sync["never"])
+    for measure, rows in (("delays-right", tables.sync["delays"]), ("never-right", tables.sync["never"])):
+        for row in rows:
+            if _is_polled(truth, row):
+                is_refuted = measure == "never-right" and _was_shown(truth, operations, row)
+                tally.check(measure, _was_lacking(truth, row) and not is_refuted, f"{row_name(row)} for {row['delayMs']} ms")
+    heartbeat_rows.check(tally, truth, [one for one in operations if one.is_removal], tables.heartbeats)
     return tally
 
 
@@ -96,31 +119,45 @@ def _check_never(tally: Tally, truth: Truth, operations: list[Operation], rows: 
         until = truth.superseded_at(operation)
         for node, lag in truth.lags(operation).items():
             due = operation.began + LASTING_MS
-            was_running = node in truth.running_nodes(due) and not was_stopped(truth, node, operation.began, due)
+            was_running = node in truth.running_nodes(due) and was_answering(truth, node, operation.began, due)
             is_lasting = until - operation.ended >= LASTING_MS and was_running
             if lag is None and is_lasting and not truth.had_no_effect(operation):
                 made = _as_made(truth, operation)
-                is_listed = any(row["node"] == node and is_about(row, made) for row in rows)
-                tally.check("never-found", is_listed, f"{operation_name(operation)} on {node}")
-    for row in rows:
-        subject, begin = row["subject"], epoch_ms(row["at"])
-        is_wanted = row["change"] in ("registration", "online")
-        histories = [
-            truth.history(row["node"], service, instance)
-            for service, instance in {key[1:] for key in truth.changes}
-            if service == subject["service"] and subject["ip"] in (None, host(instance))
-        ]
-        if not histories:
-            continue
-        # The node must have lacked the change for as long as the row says.
-        first, last = begin + SLACK_MS, begin + row["delayMs"] - SLACK_MS
-        is_confirmed = any(
-            next((one.is_listed for one in reversed(history) if one.seen <= first), False) != is_wanted
-            and not any(first < change.seen < last for change in history)
-            for history in histories
-        )
-        is_right = is_confirmed and not _was_shown(truth, operations, row)
-        tally.check("never-right", is_right, f"{row_name(row)} for {row['delayMs']} ms")
+                delays = [row["delayMs"] for row in rows if row["node"] == node and is_about(row, made)]
+                what = f"{operation_name(operation)} on {node}"
+                tally.check("never-found", bool(delays), what)
+                if delays and was_answering(truth, node, due, until):
+                    lasted = until - operation.began
+                    tally.check("never-long", 2 * max(delays) >= lasted, f"{what}: {lasted} ms, reported as {delays}")
+
+
+def _is_polled(truth: Truth, row: Json) -> bool:
+    """Whether the poller asked for the row's service, and its node answered."""
+    begin = epoch_ms(row["at"])
+    is_asked = any(service == row["subject"]["service"] for _, service, _ in truth.changes)
+    return is_asked and was_answering(truth, row["node"], begin, begin + row["delayMs"])
+
+
+def _was_lacking(truth: Truth, row: Json) -> bool:
+    """Whether the node's list lacked the change for as long as the row says."""
+    subject, begin = row["subject"], epoch_ms(row["at"])
+    is_wanted = row["change"] in ("registration", "online")
+    first, last = begin + SLACK_MS, begin + row["delayMs"] - SLACK_MS
+    # The server logs the host of a connection, whatever address its client has registered.
+    is_any = subject["ip"] is None or any(
+        one.get("habit") == "other_address" and (one["service"], one["host"]) == (subject["service"], subject["ip"])
+        for one in truth.rows
+    )
+    histories = (
+        truth.history(row["node"], service, instance)
+        for service, instance in {key[1:] for key in truth.changes}
+        if service == subject["service"] and (is_any or subject["ip"] == host(instance))
+    )
+    return any(
+        next((one.is_listed for one in reversed(history) if one.seen <= first), False) != is_wanted
+        and not any(first < change.seen < last for change in history)
+        for history in histories
+    )
 
 
 def _was_shown(truth: Truth, operations: list[Operation], row: Json) -> bool:

@@ -1,7 +1,7 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, field, first_screen, generated, guesses,
+    agreement, all_clear, api, cited, deliveries, episodes, exports, failed_calls, falsified, field, first_screen, generated, guesses,
     habits, harm, holes, interrupted, kept, kubernetes, laws, messages, older_logs, outages, outside, pager, parts, plans, present_state,
     questions, releases, replay, report, same_answer, short_answer, since, stepped_replay, tables, traps,
     unhealthy, unread, without, wrapped,
@@ -23,6 +23,7 @@ SCORERS: dict[str, Scorer] = {
     "first-screen": first_screen.score,
     "harm": harm.score,
     "questions": questions.score,
+    "falsified": falsified.score,
     "pager": pager.score,
     "messages": messages.score,
     "episodes": episodes.score,

@@ -68,7 +68,7 @@ def check_answer(truth: Truth, answer: tool.Json) -> Tally:
         services = {harm.service for harm in harms} | {
             one.service
             for one in truth.operations
-            if one.is_removal and (truth.lags(one) or truth.returns(one))
+            if truth.lags(one) or one.is_removal and truth.returns(one)
         }
         lead = summary[:LEAD_CHARACTERS]
         tally.check("leads", any(_mentions(lead, one) for one in services), lead or "no summary")

@@ -31,19 +31,14 @@ class Context:
         return archives.unpack(self.root, name)
 
     def selected(self, options: Options) -> list[Path]:
-        """The sets and single captures that a suite lists under `captures`, but not under `except`.
+        """The sets and single captures that a suite lists under `captures`.
 
         With `share` and `seed`, each is taken by that chance, whatever other captures there are.
         """
-        listed = self._names(options["captures"])
-        excepted = self._names(options.get("except", []))
-        if unknown := [name for name in excepted if name not in listed]:
-            raise archives.CaptureError(f"{unknown[0]} is under `except`, but not under `captures`")
         return [
             self.capture(name)
-            for name in listed
-            if name not in excepted
-            and any(text in name for text in options.get("only", [""]))
+            for name in self._names(options["captures"])
+            if any(text in name for text in options.get("only", [""]))
             and Random(f"{options.get('seed')} {name}").random() < options.get("share", 1)
         ]
 

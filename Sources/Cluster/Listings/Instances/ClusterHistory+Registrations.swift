@@ -22,17 +22,21 @@ extension ClusterHistory {
         doubtLostConnections(of: history.key, in: &history.tracks[node])
       }
       hideWhileEmpty(&history.tracks[node], of: history.key.service, on: node)
-      doubtOfflines(in: &history.tracks[node], whileStarvedOn: node)
+      doubtChanges(in: &history.tracks[node], whileStarvedOn: node)
     }
     doubtEarlierConnections(in: &history.tracks)
   }
 
-  /// An offline is inferred for a node that gave no sign of trouble with Raft; a starved node applies it late without one.
-  private func doubtOfflines(in track: inout ListingTrack, whileStarvedOn node: NodeID) {
-    for step in track.steps where step.state == .offline && step.certainty != .logged {
-      guard let slow = lives.knowledge.starvation(on: node, at: step.from) else { continue }
+  /// Makes the offlines and removals unknown that no list of a starved node shows: it rebuilds those long after its lines.
+  private func doubtChanges(in track: inout ListingTrack, whileStarvedOn node: NodeID) {
+    for step in track.steps {
+      let isInferredOffline = step.state == .offline && step.certainty != .logged
+      let isUnlistedRemoval = step.state == .gone && step.basis == .clientLine
+      guard isInferredOffline || isUnlistedRemoval,
+        let slow = lives.knowledge.starvation(on: node, at: step.from)
+      else { continue }
       track.change(from: step.from, to: slow.isOver ? slow.ended : .distantFuture) {
-        if $0.state == .offline, $0.certainty != .logged {
+        if $0.state == step.state, $0.certainty == step.certainty {
           $0.assume(.unknown, because: .nodeProblem, since: slow.began)
         }
       }
@@ -109,11 +113,9 @@ extension ClusterHistory {
         // A pushed list dates a change better than its line does.
         guard isUnsettled || min(to, moment) - from > Tolerance.listRebuild else { continue }
         // A connection from before the logs shows only when it ends.
-        if holding.state == .absent, step.reason == .heldTwice, life.connections.count < 2,
-          to == .distantFuture || step.state == .online
-        {
-          continue
-        }
+        let mayHoldUnlogged = step.reason == .heldTwice && life.connections.count < 2
+        let isStillHeld = to == .distantFuture || step.state == .online
+        if holding.state == .absent, mayHoldUnlogged, isStillHeld { continue }
         if holding.state == .absent, isUnsettled || step.isRegistered {
           track.change(from: from, to: to) {
             $0 = ListingStep(from: $0.from, state: .gone, evidence: holding.line.map { [$0] } ?? [])
@@ -137,13 +139,15 @@ extension ClusterHistory {
                 && track.step(at: expiry - 1).state == .offline
               if step.from >= part.lowerBound, !isEarly { continue }
             }
-            guard
-              isOpen || isEarly || state.explains(step)
-                || state.isOffline && step.from > part.lowerBound
-                  && repeatsRegistration(step, life, on: node)
-                || holding.hasOldCopy
-                || life.holdings[node][step.from - Tolerance.listRebuild].hasOldCopy
-            else { continue }
+            let isRepeated =
+              state.isOffline && step.from > part.lowerBound
+              && repeatsRegistration(step, life, on: node)
+            let hasOldCopy =
+              holding.hasOldCopy
+              || life.holdings[node][step.from - Tolerance.listRebuild].hasOldCopy
+            guard isOpen || isEarly || state.explains(step) || isRepeated || hasOldCopy else {
+              continue
+            }
             setHeld(
               holding, state, from: max(from, part.lowerBound), to: min(to, part.upperBound),
               in: &track, on: node, life.key.service)

@@ -3,7 +3,6 @@ import Primitives
 
 // Nodes log only the size of a list, but its subscribers log which instances it has.
 extension ServiceHistory {
-
   /// Fills the unknown steps of each node with the lists that its connected subscribers logged.
   func addConsumerLists(of instance: InstanceID, to tracks: inout [ListingTrack], hasWrites: Bool) {
     guard !instance.isNone else { return }

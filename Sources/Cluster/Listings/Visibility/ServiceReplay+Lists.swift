@@ -27,6 +27,9 @@ extension ServiceReplay {
     state.pendingSince = .distantFuture
     left += firstChange
     if left != 0 { attribute(left, observation, names) }
+    if firstOpen < open.count, observation.isForSubscriber || before == -2 {
+      doubtUnshownOfflines(observation, isFirst: before == -2, names)
+    }
     state.published = observation.published
     state.unloggedCount = observation.published - Int32(truncatingIfNeeded: state.clients.count)
     state.delivered = observation.delivered
@@ -83,6 +86,28 @@ extension ServiceReplay {
     }
     for client in targets { revise(client, to: .unknown, by: list) }
     return !targets.isEmpty
+  }
+
+  /// Makes the targets of the offlines unknown that a node without a subscriber may have applied before this list.
+  private func doubtUnshownOfflines(_ list: ServiceObservation, isFirst: Bool, _ names: SymbolTable)
+  {
+    // Before 2.1.1 a list has one size, and only a first one is not compared with the one before.
+    guard list.published >= 0 || isFirst, !hasUnloggedClients(list) else { return }
+    let heldCount = list.published >= 0 ? Int(list.published) : state.clients.count
+    let leftOutCount = heldCount - Int(list.delivered)
+    guard leftOutCount > 0 else { return }
+    let isUnexplained = leftOutCount > state.clients.count - state.clients.count(of: .shown)
+    for index in open.indices[firstOpen...] {
+      let one = open[index]
+      guard one.hides, one.from <= list.at, !one.explainsNothing(after: list.at) else { continue }
+      let clients = state.clients.publishers(of: one.target, names)
+      let hasHiddenConnection = clients.contains { state.clients[$0] == .hidden }
+      guard isUnexplained || hasHiddenConnection else { continue }
+      open[index].lastUsed = list.at
+      for client in clients where state.clients[client] == .shown {
+        revise(client, to: .unknown, by: list)
+      }
+    }
   }
 
   private func ordered(_ clients: [ClientID], _ names: SymbolTable) -> [ClientID] {
@@ -209,10 +234,10 @@ extension ServiceReplay {
     for (isDue, mayHaveFailed) in [(true, true), (false, false), (false, true)] {
       for index in open.indices[firstOpen...] where left != 0 {
         let one = open[index]
-        guard observation.at >= one.from, !one.explainsNothing(after: observation.at),
-          mayHaveFailed || !one.hasFailed,
-          one.hides == (left < 0), (observation.at <= one.to + Tolerance.usualSync) == isDue
-        else { continue }
+        let isInForce = observation.at >= one.from && !one.explainsNothing(after: observation.at)
+        let isInTime = observation.at <= one.to + Tolerance.usualSync
+        let isOfThisPass = isInTime == isDue && (mayHaveFailed || !one.hasFailed)
+        guard isInForce, isOfThisPass, one.hides == (left < 0) else { continue }
         explain(&left, by: index, isDue: isDue, observation, names)
       }
     }
@@ -227,7 +252,9 @@ extension ServiceReplay {
           clients: clients, hasUnloggedClients: hasStrangers,
           isForSubscriber: observation.isForSubscriber))
     }
-    if clients.count == abs(left), !hasStrangers {
+    // A new subscriber may have asked for other Nacos clusters than the earlier ones.
+    let mayBeWider = left > 0 && observation.isForSubscriber
+    if clients.count == abs(left), !hasStrangers, !mayBeWider {
       for client in ordered(clients.all, names) {
         state.clients[client] = left < 0 ? .hidden : .shown
         if left < 0 { state.remembered[names.ip(client)] = true }

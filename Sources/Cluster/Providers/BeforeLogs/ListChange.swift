@@ -3,7 +3,6 @@ import Primitives
 
 /// How a node's list of a service differs from its previous one.
 struct ListChange {
-
   let service: ServiceID
   let list: ServiceObservation
   /// The sizes of the node's previous list; nil if it has pushed none since it started.

@@ -118,6 +118,10 @@ final class ListSizeEvidence {
       let found = all.count == -change.surplus && change.added.isEmpty ? all : fitting
       for client in found where found.count <= -change.surplus {
         prior.addClient(client, of: change.service, cluster)
+        if change.hidden >= change.hiddenBefore ?? 0, names.isConnection(client) {
+          cluster.registrations.inferredServices[.connection(client), default: []].append(
+            change.service)
+        }
         var removal = change.list
         (removal.client, removal.at) = (client, change.list.at - Tolerance.listRebuild)
         change.removed.append(removal)
@@ -364,7 +368,6 @@ final class ListSizeEvidence {
 
   /// Gives its address to the offline instance behind a proxy that left a minute before its metadata expired.
   func learnFromMetadataExpiry(_ event: Event) {
-
     let fitting = hostlessDepartures.filter {
       $0.service == event.service
         && Tolerance.metadataExpiry.contains(event.at - $0.at)

@@ -3,7 +3,6 @@ import Primitives
 
 // Servers log only the size of a list that they push, but its consumers log which instance left or came back.
 extension HiddenWrite {
-
   /// Identifies a write by the only unexplained change in consumers' lists just after it; false if there is none.
   ///
   /// `pushed` is the change that the nodes' pushes show, if they show one.

@@ -43,14 +43,55 @@ struct HiddenWrite: ClusterPart {
     }
     let flips = cluster.recent.flips[first...].prefix { $0.at <= span.to + Tolerance.requestLine }
       .filter { $0.node == span.node }
-    guard let only = flips.first, flips.allSatisfy({ $0.instance == only.instance }) else {
-      return flips.isEmpty && identifyByWeight()
+    guard !flips.isEmpty else { return identifyByWeight() }
+    // Several writes of one second take the datums in their order.
+    let isAlone = flips.allSatisfy { $0.instance == flips[0].instance }
+    let free = flips.filter { flip in
+      isAlone || !operations.of(flip.service).contains { $0.evidence.contains(flip.citation) }
     }
+    guard let only = free.first,
+      isAlone
+        || free.count
+          == competitorCount({ $0.node == span.node && ($0.from...$0.to).contains(only.at) })
+    else { return false }
     operations.identify(
       operation.id, kind: only.disabled ? .offline : .online, service: only.service,
       instance: only.instance, client: .none, identified: .likely,
       evidence: [only.citation])
     return true
+  }
+
+  /// The number of the writes without a service, this one included, whose period fits.
+  private func competitorCount(_ fits: (Operation.ProcessingPeriod) -> Bool) -> Int {
+    operations.hidden.ids(of: .none, around: span.from...span.to).count {
+      operations[$0].requested.map(fits) == true
+    }
+  }
+
+  /// Gives a write the first of several services whose lists changed after it, if each competing write has one too.
+  func pairWithService() {
+    guard operation.wasAccepted else { return }
+    let window = UnidentifiedWrites.listWindow(after: span)
+    let changed = changes(in: window)
+    guard changed.count > 1, only(changed) == nil else { return }
+    // A change that some node showed before the write only reached the others after it.
+    let earlier = changes(in: (window.lowerBound - Tolerance.listRebuild)...window.lowerBound).map(
+      \.service)
+    let free = changed.filter { change in
+      !earlier.contains(change.service)
+        && !operations.hidden.ids(knownToBeOf: change.service).compactMap(operations.span(of:))
+          .contains {
+            UnidentifiedWrites.listWindow(after: $0).contains(change.at)
+          }
+    }
+    guard let first = free.min(by: { $0.at < $1.at }), abs(first.change) == 1,
+      first.at <= span.to + Tolerance.listWindow.upperBound,
+      competitorCount({ UnidentifiedWrites.listWindow(after: $0).contains(first.at) }) <= free.count
+    else { return }
+    let writeCount = competitorCount { span in
+      free.contains { UnidentifiedWrites.listWindow(after: span).contains($0.at) }
+    }
+    if writeCount >= free.count { operations.setService(operation.id, first.service) }
   }
 
   private func identifyByWeight() -> Bool {
@@ -104,9 +145,8 @@ struct HiddenWrite: ClusterPart {
     } else {
       all = candidates(kind, found)
     }
-    if all.count == 1, !hasRivals, !found.hasUnloggedClients,
-      kind == .offline || operation.isLogged
-    {
+    let isOnlyCandidate = all.count == 1 && !hasRivals && !found.hasUnloggedClients
+    if isOnlyCandidate, kind == .offline || operation.isLogged {
       operations.identify(
         operation.id, kind: kind, service: found.service, instance: all[0].instance,
         client: all[0].client, identified: .likely, evidence: found.evidence)
@@ -118,9 +158,8 @@ struct HiddenWrite: ClusterPart {
     if !all.isEmpty {
       operations[operation.id].candidates = all.prefix(Self.maxCandidates).map(\.self)
     }
-    if kind == .offline, !hasRivals, found.hasUnloggedClients || !operation.isLogged,
-      !operation.hidesOne
-    {
+    let mayLackName = found.hasUnloggedClients || !operation.isLogged
+    if kind == .offline, !hasRivals, mayLackName, !operation.hidesOne {
       cluster.listSizes.recordUnnamedOffline(operation.id, of: found.service)
     }
     // The service is known only if no competing write could have changed the list.
@@ -193,6 +232,8 @@ struct HiddenWrite: ClusterPart {
   struct ListSizeChange {
     var service: ServiceID
     var change: Int
+    /// The time of the first list.
+    var at: Instant
     /// The clients that each list leaves in question; the cause is in all of them.
     private var selections: [ClientSelection]
     var hasUnloggedClients: Bool
@@ -200,7 +241,7 @@ struct HiddenWrite: ClusterPart {
 
     init(_ service: ServiceID, _ list: ServiceReplay.UnexplainedListChange) {
       self.service = service
-      change = list.change
+      (change, at) = (list.change, list.at)
       selections = [list.clients]
       hasUnloggedClients = list.hasUnloggedClients
       evidence = [list.event]
@@ -220,6 +261,7 @@ struct HiddenWrite: ClusterPart {
 
     /// Merges another list that changed in the same direction.
     mutating func add(_ list: ServiceReplay.UnexplainedListChange) {
+      at = min(at, list.at)
       selections.append(list.clients)
       hasUnloggedClients = hasUnloggedClients || list.hasUnloggedClients
       evidence.append(list.event)
@@ -228,6 +270,7 @@ struct HiddenWrite: ClusterPart {
 
   /// The last console page that the same caller read before the write, and so probably clicked on.
   private func pageBefore() -> RecentEvents.ConsolePageRead? {
+    guard operation.via == .console else { return nil }
     let limit = span.from - Self.pageAgeMs
     for number in cluster.recent.reads.indices.reversed() {
       let read = cluster.recent.reads[number]

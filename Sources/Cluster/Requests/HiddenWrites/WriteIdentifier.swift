@@ -43,8 +43,11 @@ final class WriteIdentifier {
     nameWrites(cluster)
     guard !due.isEmpty else { return }
     var known = HistoryCache()
+    for id in due where operations[id].service.isNone { HiddenWrite(id, cluster)?.inferService() }
+    for id in due where operations[id].service.isNone {
+      HiddenWrite(id, cluster)?.pairWithService()
+    }
     for id in due {
-      if operations[id].service.isNone { HiddenWrite(id, cluster)?.inferService() }
       guard let write = HiddenWrite(id, cluster) else { continue }
       write.identify(&known)
       guard operations[id].kind != .write else { continue }

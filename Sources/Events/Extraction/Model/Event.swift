@@ -206,6 +206,10 @@ extension Event {
   package var isOfBatch: Bool { b == 1 }
   /// Whether an `autoDeleteFailed` happened because the node answered its own request with 401 or 403.
   package var isOwnRequestRefused: Bool { b == 2 }
+  /// Whether an `unhealthy` event only copies a mark into the store of 1.x.
+  package var isCopiedMark: Bool { a == 0 && b == 0 }
+  /// The term that a line about a raft group names.
+  package var raftTerm: Int64 { a }
 }
 
 // Applications

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from .. import cases, tool
-from ..logs import epoch_ms
 from ..suite import Context
 from ..tool import Json
 
@@ -25,10 +24,6 @@ def _text(context: Context, *arguments: str | Path) -> str:
 
 def _of(rows: list[Json], ip: str, node: str) -> list[Json]:
     return [row for row in rows if (row["subject"]["ip"], row["node"]) == (ip, node)]
-
-
-def _seconds(listing: Json) -> float:
-    return (epoch_ms(listing["to"]) - epoch_ms(listing["from"])) / 1000
 
 
 def _late_registration(context: Context, directory: Path, time: bytes) -> Json:
@@ -94,8 +89,8 @@ def copy_that_is_not_served_has_not_arrived(context: Context, directory: Path) -
 def heartbeats_to_an_old_store_show_a_running_instance(context: Context, directory: Path) -> Iterator[str]:
     listings = _ask(context, context.capture(DEAD_NODE), "10.30.0.2")["wrongListings"]
     for node in "node2", "node3":
-        if not any(_seconds(one) > 300 for one in _of(listings, "10.30.0.2", node)):
-            yield f"{node} does not lack it for five minutes"
+        if not any(one["kind"] == "missing" and not one["to"] for one in _of(listings, "10.30.0.2", node)):
+            yield f"{node} does not lack it until the logs end"
 
 
 def earlier_start_shows_that_a_service_was_empty(context: Context, directory: Path) -> Iterator[str]:

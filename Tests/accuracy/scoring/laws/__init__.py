@@ -10,7 +10,7 @@ from random import Random
 from ..suite import Context, Options, Result
 from ..tally import Tally, over_captures
 from ..truth.cluster import Truth
-from . import claims, holes, searches
+from . import changes, claims, holes, searches
 from .trial import Trial
 
 LAWS: dict[str, Callable[[Trial, Random], None]] = {
@@ -19,6 +19,8 @@ LAWS: dict[str, Callable[[Trial, Random], None]] = {
     "filter": claims.check_filter,
     "over": claims.check_over,
     "slowest": claims.check_slowest,
+    "late": changes.check_late,
+    "back": changes.check_back,
     "invented": searches.check_invented,
     "hole": holes.check_hole,
     "hidden": holes.check_hidden,
@@ -27,7 +29,7 @@ MEASURES = (*LAWS, "invented-searches", "invented-exports")
 
 
 def score(context: Context, options: Options) -> Result:
-    """Options: `captures`."""
+    """Options: `captures`, and `laws` to check only some."""
     total = over_captures(context, options, _score_capture)
     result = total.result(counts=MEASURES)
     result.figures |= {f"{measure}-checked": total.checked[measure] for measure in MEASURES}
@@ -37,5 +39,6 @@ def score(context: Context, options: Options) -> Result:
 def _score_capture(context: Context, options: Options, directory: Path) -> Tally:
     trial = Trial(context, Truth(directory))
     for name, check in LAWS.items():
-        check(trial, Random(f"{name} {trial.truth.name}"))
+        if name in options.get("laws", LAWS):
+            check(trial, Random(f"{name} {trial.truth.name}"))
     return trial.tally

@@ -21,7 +21,7 @@ class Bug(NamedTuple):
 
 BUGS = {
     "#4364": Bug("1.4.1", "does not answer, but its peers still forward"),
-    "#8099": Bug("2.1.1", "late, behind the retries to node3"),
+    "#8099": Bug("2.1.1", "late, behind the retries to node"),
     "#10056": Bug("2.3.0", routine_from="2.1.2"),
     "#10406": Bug("2.3.0"),
     # A fixed release drops a dead connection, so there the same lines are those of a live client.

@@ -9,6 +9,7 @@ from ..truth.faults import RootCause, root_causes
 from .reader import LIKELY, Report, confidence
 
 CLOCK_SLACK_MS = 60
+SYNC_PORT = 9849
 ROOT_SLACK_MS = 15_000
 # Two faults this close may be reported as one.
 MERGE_MS = 10_000
@@ -34,6 +35,14 @@ class Disturbance(NamedTuple):
     confidence: int
 
 
+def _never_synced(truth: Truth, node: str) -> bool:
+    """Only a change that two nodes logged compares their clocks, and none passes a sync port that is always closed."""
+    closed = (one for one in truth.faults if one.kind == "port" and (one.begin, one.end) == (truth.start, truth.end))
+    peers = {peer for fault in closed if node in fault.nodes for peer in fault.nodes}
+    ports = {port for link in truth.scenario.get("links", []) for port in link.get("ports", [])}
+    return SYNC_PORT in ports and peers == set(truth.nodes)
+
+
 def check_clocks(tally: Tally, truth: Truth, report: Report) -> None:
     for node in report.answer["nodes"]:
         name, clock = node["id"], node.get("clock") or {}
@@ -45,6 +54,8 @@ def check_clocks(tally: Tally, truth: Truth, report: Report) -> None:
         if not is_offset_right and low is not None and high is not None:
             is_offset_right = low - CLOCK_SLACK_MS <= real_offset <= high + CLOCK_SLACK_MS
             tally.sample("clock-width", high - low)
+        elif not is_offset_right:
+            is_offset_right = _never_synced(truth, name)
         problem = (
             f"{name}: {zone} and {low}..{high} ms, really {real_zones[0]} and {real_offset} ms"
         )

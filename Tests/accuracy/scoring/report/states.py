@@ -54,9 +54,11 @@ def check_timelines(tally: Tally, truth: Truth, report: Report) -> None:
     for service, instance in sorted(removed):
         for node in truth.nodes:
             spans = reported.get((node, service, instance), [])
-            # Logs without the registration often lack the port.
-            if not spans and truth.begins_late:
-                spans = reported.get((node, service, instance.split(":")[0]), [])
+            # No line has the port of a gRPC client, and logs without the registration often lack it too.
+            ip = instance.split(":")[0]
+            at_host = {one for _, its, one in truth.changes if its == service and one.startswith(f"{ip}:")}
+            if not spans and (truth.begins_late or len(at_host) == 1):
+                spans = reported.get((node, service, ip), [])
             seconds = _judged_seconds(truth, node, service, instance)
             drawn = right = 0
             for time in seconds:

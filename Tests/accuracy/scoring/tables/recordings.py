@@ -19,6 +19,7 @@ from ..suite import Context
 STATUSES = (0, 1, 2)
 AN_HOUR, HALF_AN_HOUR = "soak/2.5.1/an-hour", "soak/1.4.7/half-an-hour"
 COMES_BACK, STARVED = "production/2.2.3/comes-back", "genuine/3.1.0-SNAPSHOT/starved"
+STORM, DEAD_NODE = "captures/2.3.2/mixed-storm-seed7", "releases/2.0.3/dead-node"
 STAMPS = {
     rb"(?m)^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}": "%Y-%m-%d %H:%M:%S,%f",
     rb"\d\d/\w{3}/\d{4}:\d\d:\d\d:\d\d": "%d/%b/%Y:%H:%M:%S",
@@ -92,7 +93,7 @@ def grpc_client_comes_back(context: Context, directory: Path) -> Iterator[str]:
 def restart_after_an_offline(context: Context, directory: Path) -> Iterator[str]:
     for name in "fixtures/offline-forgotten", "fixtures/offline-forgotten-3.1.0":
         status, text = _ask(context, "heartbeats", name)
-        yield from _judge(text, ("Came back:.*registered after a stop",))
+        yield from _judge(text, ("Came back:.*Its client stopped, and it was listed again",))
         if status != 1:
             yield f"{name} has the status {status}"
 
@@ -179,7 +180,66 @@ def tables_fit_the_terminal(context: Context, directory: Path) -> Iterator[str]:
                         yield f"{command} of {name} is wider than {columns}: {line}"
 
 
+def undone_deletion_is_a_task(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "heartbeats", STORM, "--about", "10.0.9.8")
+    yield from _judge(text, ("The heartbeat at 07:35:01 brought it back. 12 heartbeats",), ("No heartbeat",))
+    _, text = _ask(context, "analyze", STORM, "--about", "10.0.9.8", "--brief")
+    yield from _judge(text, ("^● 1 thing left to do",), ("mechanism is not known",))
+
+
+def return_has_an_end(context: Context, directory: Path) -> Iterator[str]:
+    status, text = _ask(context, "heartbeats", DEAD_NODE, "--about", "10.78.9.189")
+    yield from _judge(text, ("Came back:.*It was back for 105 s",), ("stayed offline",))
+    if status != 1:
+        yield f"has the status {status}"
+
+
+def late_registration_is_harm(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "sync", DEAD_NODE, "--about", "10.78.7.157")
+    yield from _judge(text, (r"node1, still missing; node2 \(40 s\)",))
+    _, text = _ask(context, "analyze", DEAD_NODE, "--about", "10.78.7.157", "--brief")
+    yield from _judge(text, ("Missing on node2 for 40 s",))
+
+
+def late_change_has_no_tick(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "analyze", HALF_AN_HOUR, "--about", "10.78.11.25", "--brief")
+    yield from _judge(text, ("Sync was late",), ("✓",))
+
+
+def registration_never_left_its_node(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "sync", "releases/2.2.3/dead-host", "--about", "stock-api")
+    yield from _judge(text, (r"20:22:50 registration \? \(stock-api\) node2, node3, never arrived",))
+    _, text = _ask(context, "sync", "genuine/3.1.0-SNAPSHOT/raft-port")
+    yield from _judge(text, (r"registration 10\.88\.0\.6:8080 \(bg-service-2\) node1, node2, still missing",))
+
+
+def new_subscriber_shows_no_return(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "heartbeats", "releases/2.0.3/repairs", "--about", "10.78.5.116")
+    yield from _judge(text, (r"offline 10\.78\.5\.116",), ("[Cc]ame back",))
+    _, text = _ask(context, "sync", "releases/2.1.0/dead-node", "--about", "10.78.10.49")
+    yield from _judge(text, ("none was over 3 s late.*do not show when it was applied",))
+
+
+def nameless_requests_get_their_services(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "heartbeats", "habits/3.0.3/habits", "--all")
+    rows = ("20:15:50 .{,40}promo-sync", "20:15:51 .{,40}stock-web", "20:27:24 .{,40}search-rule", "20:27:25 .{,40}bill-api")
+    yield from _judge(text, rows, (r"20:15:5\d .{,40}mail-gw",))
+
+
+def starved_node_has_no_upper_bound(context: Context, directory: Path) -> Iterator[str]:
+    _, text = _ask(context, "sync", "wild/3.3.0/partial-faults", "--about", "10.78.37.109")
+    yield from _judge(text, (r"node2 \(≥ 11 s\)",))
+
+
 CASES = [
+    undone_deletion_is_a_task,
+    return_has_an_end,
+    late_registration_is_harm,
+    late_change_has_no_tick,
+    registration_never_left_its_node,
+    new_subscriber_shows_no_return,
+    nameless_requests_get_their_services,
+    starved_node_has_no_upper_bound,
     pod_from_before_the_logs,
     heartbeats_go_on_after_the_return,
     normal_is_one_line,

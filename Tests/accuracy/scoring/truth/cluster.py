@@ -90,10 +90,15 @@ class Truth(Capture):
         # When a list that once had several instances became empty on a node.
         self.emptied: list[int] = []
         self._read_views()
-        self._actions_on: dict[tuple[str, str], list[Json]] = {}
+        # By node: from when on it answered the poller, or did not.
+        self.polls: dict[str, list[tuple[int, bool]]] = {}
+        for row in self.rows:
+            if "poll" in row:
+                self.polls.setdefault(self.node_names[row["poll"]], []).append((row["t"], row["status"] == 200))
+        self.actions_on: dict[tuple[str, str], list[Json]] = {}
         for row in self.actions:
             if "instance" in row and "service" in row:
-                self._actions_on.setdefault((row["service"], row["instance"]), []).append(row)
+                self.actions_on.setdefault((row["service"], row["instance"]), []).append(row)
         self._effects: dict[Operation, dict[str, Effect]] = {}
 
     def _is_operation(self, row: Json) -> bool:
@@ -137,7 +142,7 @@ class Truth(Capture):
         kinds = {*REMOVALS, *additions, *stops}
         times = (
             self._began(row)
-            for row in self._actions_on.get((operation.service, operation.instance), [])
+            for row in self.actions_on.get((operation.service, operation.instance), [])
             if row["op"] in kinds and row["t"] > operation.ended
         )
         return min(times, default=self.end)

@@ -64,12 +64,13 @@ def wrong_listings(truth: Truth, min_seconds: int) -> list[Period]:
 def judged_periods(truth: Truth) -> dict[Place, list[Period]]:
     """For each polled instance on each node, the right and wrong periods in time order."""
     views: dict[tuple[str, str], list[Json]] = defaultdict(list)
-    answers: dict[str, Steps] = {node: [(0, True)] for node in truth.nodes}
+    answers: dict[str, Steps] = {
+        node: [(0, True), *((time // 1000, is_answered) for time, is_answered in truth.polls.get(node, []))]
+        for node in truth.nodes
+    }
     for row in truth.rows:
         if "view" in row:
             views[row["service"], truth.node_names[row["view"]]].append(row)
-        elif "poll" in row:
-            answers[truth.node_names[row["poll"]]].append((row["t"] // 1000, row["status"] == 200))
     found = {}
     for (service, ip), wanted in _wanted(truth).items():
         for node in truth.nodes:
@@ -115,7 +116,7 @@ def _wanted(truth: Truth) -> dict[tuple[str, str], Steps]:
     """Whether each instance should be listed, by service and IP."""
     wanted: dict[tuple[str, str], Steps] = defaultdict(list)
     offline: set[tuple[str, str]] = set()
-    for row in truth.rows:
+    for row in _with_whole_kills(truth.rows):
         second = (row.get("began") or row["t"]) // 1000
         if "view" in row and row["t"] < truth.start:
             for instance in row["hosts"]:
@@ -140,6 +141,20 @@ def _wanted(truth: Truth) -> dict[tuple[str, str], Steps]:
             is_clear = is_ok and not may_be_hidden
             wanted[key].append((second, kind in ("register", "online") if is_clear else None))
     return {key: sorted(steps, key=lambda step: step[0]) for key, steps in wanted.items()}
+
+
+def _with_whole_kills(rows: list[Json]) -> Iterator[Json]:
+    """A `client-kill` names one instance, but ends all that the same client has registered."""
+    clients: dict[tuple[str, str], str] = {}
+    for row in rows:
+        if row.get("op") == "register" and "client" in row:
+            clients[row["service"], row["instance"]] = row["client"]
+        client = clients.get((row.get("service", ""), row.get("instance", "")))
+        if row.get("op") == "client-kill" and client:
+            own = [key for key, one in clients.items() if one == client]
+            yield from (row | {"service": service, "instance": instance} for service, instance in own)
+        else:
+            yield row
 
 
 def _has_survived(truth: Truth, kill: Json) -> bool:
