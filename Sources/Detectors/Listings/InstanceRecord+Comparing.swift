@@ -322,9 +322,12 @@ extension InstanceRecord {
       return isUnproved == true || history.lives.mayBeReplaced(key, at: row.from)
     case .droppedWhileAlive:
       // Without its heartbeats, only a node that keeps the instance tells a provider that ran on from a new one.
+      let lastBeat =
+        stages[row.from].kind == .reconnecting
+        ? stages[row.from].since - NacosTiming.beatInterval : row.from
       let isUnheard =
         life?.connections.isEmpty == true
-        && !history.cluster.coverage.showsAllRequests(at: row.from)
+        && !history.cluster.coverage.showsAllRequests(at: lastBeat)
       let isKept = tracks.contains { $0.state(at: settled + Tolerance.beatExpiry).isListed == true }
       return isUnheard && !isKept || mayBeOfflineAlone(at: row.from, on: row.node, history)
     // The other connections from a proxy are other providers.
