@@ -285,6 +285,9 @@ WordingNotice:
   notUnderstood:
     en: '{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout'
     zh: '该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明'
+  unknownMessages:
+    en: '{unknown} of the {records} records in the files of this log were not understood; they may come from a release of Nacos that nacoscope does not know yet, so update it, or describe them with --patterns'
+    zh: '该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；它们可能来自 nacoscope 尚不支持的 Nacos 版本，请升级 nacoscope，或用 --patterns 描述它们'
   mixedNodes:
     en: 'the lines of several nodes are mixed in it, so they were not analysed; give each node its own log directory or file, or export the logs with a host or pod column'
     zh: '其中混有多个节点的日志，因此未作分析；请让每个节点使用各自的日志目录或文件，或在导出时带上主机或 Pod 列'

@@ -471,12 +471,12 @@ options:
         en: 'custom log formats, if they are not detected: a YAML file with logback or Tomcat patterns'
         zh: '自定义日志格式，仅在无法自动识别时需要：YAML 文件，列出 logback 或 Tomcat 的格式串'
     patterns:
-      takes: {text: 'DIR'}
+      takes: {text: 'PATH'}
       repeats: true
       commands: [analyze, status, sync, heartbeats, follow, trace, events, explain, patterns]
       says:
-        en: 'load the pattern files in DIR; a pattern with ''override: true'' replaces an earlier one'
-        zh: '加载该目录中的模式文件；写有 ''override: true'' 的模式会替换先加载的同名模式'
+        en: 'load your own patterns from a file, or from all files of a directory; a pattern with ''override: true'' replaces an earlier one'
+        zh: '从一个文件或一个目录的所有文件中加载自定义模式；写有 ''override: true'' 的模式会替换先加载的同名模式'
     limit:
       takes: {pair: 'RULE.KEY=VALUE'}
       repeats: true

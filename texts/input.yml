@@ -82,8 +82,8 @@ InputErrorWords:
     en: 'the messages of this export have no level, and no field gives it; export it with the field level or log.level'
     zh: '该导出文件的消息不含日志级别，也没有字段给出级别；请在导出时带上 level 或 log.level 字段'
   lacksNode:
-    en: 'some records of this export name no node, and were not read; export it with the field pod or host for all of them'
-    zh: '该导出文件中有些记录未注明节点，因此未读取；请在导出时为所有记录带上 pod 或 host 字段'
+    en: 'some records of this export name no node, and were not read; export it with the field pod or host for all of them (logcli: --include-common-labels)'
+    zh: '该导出文件中有些记录未注明节点，因此未读取；请在导出时为所有记录带上 pod 或 host 字段（logcli：--include-common-labels）'
   damagedExport:
     en: 'its JSON is damaged or cut off in line {line}, so records are missing; export it again'
     zh: '其中的 JSON 在第 {line} 行损坏或被截断，因此缺少部分记录；请重新导出'
@@ -134,11 +134,11 @@ InputErrorWords:
     en: 'longer than {most} bytes; only the first {offset} were read: write it to a file (it may rotate) and give that file'
     zh: '超过 {most} 字节的上限，仅暂存并读取了前 {offset} 字节：请写入（可轮转的）文件后指定该文件'
   layoutMissesFile:
-    en: 'the layout matches no line of {file}; the lines were read as they are'
-    zh: '该格式与 {file} 中的任何一行都不符；各行按原样读取'
+    en: 'the layout matches no line of {file}, which was read as it is; matching stops at column {column} of: {text}'
+    zh: '该格式与 {file} 中的任何一行都不符，各行按原样读取；匹配停在下面这一行的第 {column} 列：{text}'
   layoutMissesFiles:
-    en: 'the layout matches no line of {file} and {others} more; the lines were read as they are'
-    zh: '该格式与 {file} 等 {all} 个文件 中的任何一行都不符；各行按原样读取'
+    en: 'the layout matches no line of {file} and {others} more, which were read as they are; matching stops at column {column} of: {text}'
+    zh: '该格式与 {file} 等 {all} 个文件中的任何一行都不符，各行按原样读取；匹配停在下面这一行的第 {column} 列：{text}'
   noSuchLine: {en: 'line {line} does not exist or is blank', zh: '没有第 {line} 行，或该行为空'}
 
 # Why a state file is refused or was not written.
@@ -171,7 +171,9 @@ LayoutWords:
     en: '''pattern'' and ''access'' are two kinds of pattern; give one of them'
     zh: '''pattern'' 与 ''access'' 是两种模式，只能写其中一种'
   atByte: {en: '{reason.en} (at byte {byte} of the pattern)', zh: '{reason.zh}（模式的第 {byte} 个字节）'}
-  unknownWord: {en: 'unknown conversion word ''%{word}''', zh: '未知的转换符 ''%{word}'''}
+  misspeltLevel:
+    en: 'unknown conversion word ''%{word}''; write ''%level'' for the level'
+    zh: '未知的转换符 ''%{word}''；级别请写作 ''%level'''
   noWord:
     en: 'no conversion word after ''%''; a percent sign itself is ''%%'' or ''\%'''
     zh: '''%'' 后面没有转换符；百分号本身写作 ''%%'' 或 ''\%'''

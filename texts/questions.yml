@@ -96,6 +96,15 @@ WordingDelay:
   nothingMeasured: {en: 'No delay could be measured.', zh: '没有可测量的延迟。'}
   changes: {en: '{count} {count|change|changes}', zh: '{count} 次变更'}
   usual: {en: 'They usually take {time}.', zh: '通常的延迟为 {time}。'}
+  undecided:
+    en: 'The logs are not precise enough: {count} of {changes} may have been over {limit} late.'
+    zh: '日志精度不足：{changes}中有 {count} 次的延迟可能超过 {limit}。'
+  nearThreshold:
+    en: '{count} {count|change is|changes are} too close to the threshold for the logs to decide.'
+    zh: '有 {count} 次变更的延迟与阈值过于接近，日志无法判定。'
+  singleServer:
+    en: 'A single server syncs with no other node. Only the time from an HTTP request to its own list can be measured, and the logs show no such pair in the selected time.'
+    zh: '单个服务端不与其他节点同步，只能测量从 HTTP 请求到其自身列表变化的时间，而所选时间内的日志中没有这样的记录。'
   needs:
     en: 'A delay needs a registration, offline, online or removal in the selected time, and the `naming-*.log` files of the nodes that it reached.'
     zh: '测量延迟需要所选时间内有注册、下线、上线或注销，并且有各节点的 `naming-*.log`。'

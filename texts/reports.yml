@@ -884,6 +884,12 @@ WordingGap:
   allLogs: {en: 'the logs of {nodes}', zh: '{nodes} 的日志'}
   oneLog: {en: 'the {file} of {nodes}', zh: '{nodes} 的 {file} '}
   absent: {en: 'No line of {logs} covers {period}.', zh: '{logs}没有覆盖 {period}。'}
+  silent:
+    en: '{node} logged nothing during {period}: it was off or asleep, or lines are missing.'
+    zh: '{node} 在 {period} 没有任何日志：已关机或休眠，也可能缺少这部分日志。'
+  silentOften:
+    en: '{node} logged nothing during {count} periods, the longest {period}: it was off or asleep, or lines are missing.'
+    zh: '{node} 有 {count} 个时段没有任何日志，最长的是 {period}：已关机或休眠，也可能缺少这部分日志。'
   dropped: {en: 'Lines are missing from {logs} at {period}.', zh: '{logs}在 {period} 丢失了部分行。'}
   muted: {en: 'The level of {logs} was raised during {period}.', zh: '{logs}在 {period} 被调高了日志级别。'}
   disconnected: {en: 'No logs of {nodes} have arrived since {time}.', zh: '自 {time} 起没有收到 {nodes} 的日志。'}

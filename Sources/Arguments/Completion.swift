@@ -107,7 +107,7 @@ package struct Completion: Equatable, Sendable {
     var found: [Candidate] = []
     switch value {
     case .choice(let words), .language(let words): found = words.map { Candidate($0) }
-    case .text("FILE"): paths = .files
+    case .text("FILE"), .text("PATH"): paths = .files
     case .text("DIR"): paths = .directories
     case .text("WHERE"): found = ["exec:", "https://", "@"].map { Candidate($0) }
     case .text("[NODE=]ZONE"):

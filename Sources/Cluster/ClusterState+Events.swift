@@ -132,7 +132,7 @@ extension ClusterState {
       recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
       marks.recordMetadataExpiry(event)
       registrations.recordOfflineExpiry(event)
-      listSizes.learnFromMetadataExpiry(event)
+      listSizes.learnFromMetadataExpiry(event, self)
       requestSettings.expireUpdate(of: event.instance)
       name(event.instance)
     case .verifyInvalid: recent.installed.append(RecentEvents.LoggedNodeEvent(event))

@@ -83,6 +83,17 @@ extension ClusterState {
     primaryNodes.allSatisfy { nodes[$0].lastStop.map(nodes[$0].failedStartStops.contains) == true }
   }
 
+  /// True if every node has also failed an earlier start since it was last up.
+  package var keptFailingToStart: Bool {
+    gaveUpStarting
+      && primaryNodes.allSatisfy { node in
+        let up = nodes[node].started.last?.at ?? .distantPast
+        let stops = nodes[node].failedStartStops.map(\.at).filter { $0 > up }
+        guard let first = stops.min(), let last = stops.max() else { return false }
+        return last - first > Tolerance.longestStop
+      }
+  }
+
   /// The time at which unresolved issues are assessed: the end of the input, or just before the cluster shut down.
   package var closing: Instant { closing(of: nodeCount > 0 ? .server : .application) }
 

@@ -674,7 +674,7 @@ text: Bilingual("The change may still have been applied later.", "该操作之�
 advice: [Bilingual("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。")]),
 "5xx-done": RuleWords(
 title: Bilingual("{node} returned {status} for the operation on {subject}, but the change was applied", "{node} 对 {subject} 的操作返回 {status}，但之后仍被执行"),
-text: Bilingual("The request was not lost: the change was applied {delayMs} later.", "请求没有丢失：该变更在 {delayMs} 后生效。"),
+text: Bilingual("The request was not lost: the change was applied {delayMs} after it arrived.", "请求没有丢失：该变更在请求到达 {delayMs} 后生效。"),
 advice: [Bilingual("Do not repeat it.", "无需重复执行。")]),
 "5xx-forward": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
@@ -989,40 +989,40 @@ summary: Bilingual("A service has no instances left", "某服务已没有任何�
 variants: ["", "left", "closed", "asked", "offline", "silent", "disconnected", "starting", "again"],
 words: ["": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last instance of {subject}, and it left the lists of {affected}. The logs do not say why. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 从 {affected} 的列表中消失，没有日志说明原因。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+text: Bilingual("{detail} was the last instance of {subject}, and it left the lists of {affected}. The logs do not say why. Consumers of {subject} {ended|found|find} no instance in Nacos.", "{subject} 的最后一个实例 {detail} 从 {affected} 的列表中消失，没有日志说明原因。{subject} 的调用方{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "again": RuleWords(
 title: Bilingual("{subject} was without an instance for a while, {count} times", "{subject} 有 {count} 次较长时间没有任何实例"),
 text: Bilingual("{subject} had no instance {count} times; short gaps are not counted. The last gap lasted at least {emptyMs}.", "{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次至少持续 {emptyMs}。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "asked": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的消费者在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+text: Bilingual("A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} {ended|found|find} no instance in Nacos.", "{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "closed": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last client that published {subject}, and it closed its connection, as a process does that ends. Consumers of {subject} find no instance in Nacos.", "最后一个发布 {subject} 的客户端 {detail} 关闭了连接，进程退出时就是这样。{subject} 的消费者在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+text: Bilingual("{detail} was the last client that published {subject}, and it closed its connection, as a process does that ends. Consumers of {subject} {ended|found|find} no instance in Nacos.", "最后一个发布 {subject} 的客户端 {detail} 关闭了连接，进程退出时就是这样。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "disconnected": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} find no instance in Nacos.", "最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的消费者在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+text: Bilingual("{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} {ended|found|find} no instance in Nacos.", "最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "left": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last instance of {subject}, and it was deregistered. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 已注销。{subject} 的消费者在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+text: Bilingual("{detail} was the last instance of {subject}, and it was deregistered. Consumers of {subject} {ended|found|find} no instance in Nacos.", "{subject} 的最后一个实例 {detail} 已注销。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "offline": RuleWords(
 title: Bilingual("{subject} {ended|had|has} no instance online", "{subject} 没有在线实例"),
-text: Bilingual("A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者在 Nacos 中找不到实例。"),
-advice: [Bilingual("Put at least one of its instances online.", "请至少将一个实例上线。")]),
+text: Bilingual("A request from {detail} through {node} took the last instance of {subject} offline. The service {ended|had|has} {hidden} registered {hidden|instance|instances}, but none {ended|was|is} online. Consumers of {subject} {ended|found|find} no instance in Nacos.", "{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because an instance is online again|Put at least one of its instances online}.", "{ended|无需处理，已有实例重新上线|请至少将一个实例上线}。")]),
 "silent": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的消费者在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
+text: Bilingual("{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} {ended|found|find} no instance in Nacos.", "{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),
 "starting": RuleWords(
 title: Bilingual("{subject} did not register again after {affected} started", "{affected} 重新启动后，{subject} 没有再注册"),
-text: Bilingual("{detail} was an instance of {subject} until {affected} stopped. A client that runs registers again by itself within a minute, and none did. Consumers of {subject} find no instance in Nacos.", "{affected} 停止之前，{detail} 是 {subject} 的实例。仍在运行的客户端会在一分钟内自行重新注册，但没有客户端这样做。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),],
+text: Bilingual("{detail} was an instance of {subject} until {affected} stopped. A client that runs registers again by itself within a minute, and none did. Consumers of {subject} {ended|found|find} no instance in Nacos.", "{affected} 停止之前，{detail} 是 {subject} 的实例。仍在运行的客户端会在一分钟内自行重新注册，但没有客户端这样做。{subject} 的调用方{ended|当时|}在 Nacos 中找不到实例。"),
+advice: [Bilingual("{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.", "{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。")]),],
 falsePositives: [
 Bilingual("It is normal that a service has no instance if it is no longer used, or runs only at certain times.", "已停用或只在特定时间运行的服务，本来就可以没有实例。"),],
 limits: ["empty": Bilingual("how long a service must be without an instance, ms", "服务没有实例超过此时间才报告，毫秒"),],

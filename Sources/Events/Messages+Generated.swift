@@ -72,6 +72,9 @@ package enum ErrorWords {
   package static func `unexplained`(says: Bilingual) -> Bilingual { Bilingual("Kind of line: \(says.en). Nothing else in the logs explains it.", "该行类别：\(says.zh)。读取到的其他内容都不能解释它。") }
   package static func `usualCause`(cause: Bilingual) -> Bilingual { Bilingual("Usual cause: \(cause.en)", "常见原因：\(cause.zh)") }
   package static func `innermost`(exception: some CustomStringConvertible) -> Bilingual { Bilingual("The innermost exception is \(exception).", "最内层的异常是 \(exception)。") }
+  package static var `connectionRefused`: Bilingual { Bilingual("Nothing listens there: it is not running, or the address is wrong.", "该地址没有监听：数据库未运行，或地址有误。") }
+  package static var `ownContainer`: Bilingual { Bilingual("In a container 127.0.0.1 is the container itself.", "容器内的 127.0.0.1 指容器自身。") }
+  package static var `connectionTimedOut`: Bilingual { Bilingual("It timed out: a firewall, or a wrong or dead host.", "连接超时：有防火墙，或主机有误、已宕机。") }
   package static func `repeated`(count: some CustomStringConvertible) -> Bilingual { Bilingual("It was logged \(count) times.", "共记录 \(count) 次。") }
   package static func `fixed`(version: some CustomStringConvertible) -> Bilingual { Bilingual("It is fixed in Nacos \(version).", "Nacos \(version) 已修复。") }
   package static var `knownOnOlder`: Bilingual { Bilingual("This error is known only from older versions. {if cluster}Check that all nodes run the same version, and search{/}{if standalone}Search{/} github.com/alibaba/nacos/issues for it.", "该错误只见于更早的版本。请{if cluster}确认所有节点版本一致，并{/}在 github.com/alibaba/nacos/issues 搜索该错误。") }

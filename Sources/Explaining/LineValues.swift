@@ -96,8 +96,10 @@ package struct LineValues: Sendable {
 
   private mutating func addService(_ name: String?) {
     let parts = name?.split(separator: "@@").map(String.init) ?? []
-    add(.service, parts.last)
-    add(.group, parts.dropLast().last)
+    // A client names a list `group@@service@@clusters`.
+    add(.service, parts.prefix(2).last)
+    add(.group, parts.count > 1 ? parts[0] : nil)
+    add(.cluster, parts.dropFirst(2).first)
   }
 
   private mutating func addRequest(_ line: Explanation.Interpretation) {

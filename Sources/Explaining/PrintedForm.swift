@@ -40,8 +40,14 @@ enum PrintedForm {
       ]
     },
     form(#"HTTP_CLIENT@@[\w-]+"#) { [.address(address($0[0]))] },
+    // Only a fuzzy watch writes the namespace in this way; elsewhere the third part lists clusters.
     form(
-      #"(?:([\w-]+)(?:##|@@(?=[\w.-]+@@)))?([\w-][\w.-]*+(?<!\.))@@((?:(?!:(?:\w+:)?\#(ipv4))[\w.:\x80-\xff-])+(?<!\.))"#
+      #"(?:service ?)?[kK]ey[ =]([\w-]+)@@([\w.-]+)@@([\w.:\x80-\xff-]+(?<!\.))"#
+    ) {
+      [.service(namespace: $0[1], group: $0[2], name: $0[3] ?? "")]
+    },
+    form(
+      #"(?:([\w-]+)##)?([\w-][\w.-]*+(?<!\.))@@((?:(?!:(?:\w+:)?\#(ipv4))[\w.:\x80-\xff-])+(?<!\.))(?:@@[\w,-]*)?"#
     ) { [.service(namespace: $0[1], group: $0[2], name: $0[3] ?? "")] },
     form(#"(?:dom|service|serviceName): ([\w.-]+)(?=,|$)"#) {
       [.service(namespace: nil, group: nil, name: $0[1] ?? "")]

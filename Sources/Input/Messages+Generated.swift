@@ -38,7 +38,7 @@ enum InputErrorWords {
   static var `lacksMessage`: Bilingual { Bilingual("this export has no field with the log line; export it with the field message, log, line or content", "该导出文件没有保存日志行的字段；请在导出时带上 message、log、line 或 content 字段") }
   static var `lacksTime`: Bilingual { Bilingual("the messages of this export have no time, and no field gives it; export it with the field @timestamp or time", "该导出文件的消息不含时间，也没有字段给出时间；请在导出时带上 @timestamp 或 time 字段") }
   static var `lacksLevel`: Bilingual { Bilingual("the messages of this export have no level, and no field gives it; export it with the field level or log.level", "该导出文件的消息不含日志级别，也没有字段给出级别；请在导出时带上 level 或 log.level 字段") }
-  static var `lacksNode`: Bilingual { Bilingual("some records of this export name no node, and were not read; export it with the field pod or host for all of them", "该导出文件中有些记录未注明节点，因此未读取；请在导出时为所有记录带上 pod 或 host 字段") }
+  static var `lacksNode`: Bilingual { Bilingual("some records of this export name no node, and were not read; export it with the field pod or host for all of them (logcli: --include-common-labels)", "该导出文件中有些记录未注明节点，因此未读取；请在导出时为所有记录带上 pod 或 host 字段（logcli：--include-common-labels）") }
   static func `damagedExport`(line: some CustomStringConvertible) -> Bilingual { Bilingual("its JSON is damaged or cut off in line \(line), so records are missing; export it again", "其中的 JSON 在第 \(line) 行损坏或被截断，因此缺少部分记录；请重新导出") }
   static func `someHits`(count: some CustomStringConvertible, total: some CustomStringConvertible) -> Bilingual { Bilingual("has only \(count) of the \(total) hits of its search; export all pages, or a shorter period", "只包含 \(total) 条搜索结果中的 \(count) 条；请导出所有分页，或缩短时间范围") }
   static func `firstHits`(count: some CustomStringConvertible) -> Bilingual { Bilingual("has only the first \(count) hits of its search; export all pages, or a shorter period", "只包含前 \(count) 条搜索结果；请导出所有分页，或缩短时间范围") }
@@ -58,8 +58,8 @@ enum InputErrorWords {
   static func `placeIsFull`(offset: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("only its first \(offset) bytes could be stored and read: \(reason); set TMPDIR to a directory with more space", "仅能暂存并读取前 \(offset) 字节：\(reason)；请将 TMPDIR 设为空间更大的目录") }
   static func `tooManyFiles`(most: some CustomStringConvertible) -> Bilingual { Bilingual("has lines of more than \(most) files; the last ones are skipped: follow fewer files at once", "其中有超过 \(most) 个文件的日志；最后出现的文件未读取：请减少一次跟踪的文件数") }
   static func `inputTooLong`(most: some CustomStringConvertible, offset: some CustomStringConvertible) -> Bilingual { Bilingual("longer than \(most) bytes; only the first \(offset) were read: write it to a file (it may rotate) and give that file", "超过 \(most) 字节的上限，仅暂存并读取了前 \(offset) 字节：请写入（可轮转的）文件后指定该文件") }
-  static func `layoutMissesFile`(file: some CustomStringConvertible) -> Bilingual { Bilingual("the layout matches no line of \(file); the lines were read as they are", "该格式与 \(file) 中的任何一行都不符；各行按原样读取") }
-  static func `layoutMissesFiles`(file: some CustomStringConvertible, others: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { Bilingual("the layout matches no line of \(file) and \(others) more; the lines were read as they are", "该格式与 \(file) 等 \(all) 个文件 中的任何一行都不符；各行按原样读取") }
+  static func `layoutMissesFile`(file: some CustomStringConvertible, column: some CustomStringConvertible, text: some CustomStringConvertible) -> Bilingual { Bilingual("the layout matches no line of \(file), which was read as it is; matching stops at column \(column) of: \(text)", "该格式与 \(file) 中的任何一行都不符，各行按原样读取；匹配停在下面这一行的第 \(column) 列：\(text)") }
+  static func `layoutMissesFiles`(file: some CustomStringConvertible, others: some CustomStringConvertible, column: some CustomStringConvertible, text: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { Bilingual("the layout matches no line of \(file) and \(others) more, which were read as they are; matching stops at column \(column) of: \(text)", "该格式与 \(file) 等 \(all) 个文件中的任何一行都不符，各行按原样读取；匹配停在下面这一行的第 \(column) 列：\(text)") }
   static func `noSuchLine`(line: some CustomStringConvertible) -> Bilingual { Bilingual("line \(line) does not exist or is blank", "没有第 \(line) 行，或该行为空") }
 }
 
@@ -78,7 +78,7 @@ enum LayoutWords {
   static var `nameTooLong`: Bilingual { Bilingual("the name is too long", "名称太长") }
   static var `twoKinds`: Bilingual { Bilingual("'pattern' and 'access' are two kinds of pattern; give one of them", "'pattern' 与 'access' 是两种模式，只能写其中一种") }
   static func `atByte`(reason: Bilingual, byte: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason.en) (at byte \(byte) of the pattern)", "\(reason.zh)（模式的第 \(byte) 个字节）") }
-  static func `unknownWord`(word: some CustomStringConvertible) -> Bilingual { Bilingual("unknown conversion word '%\(word)'", "未知的转换符 '%\(word)'") }
+  static func `misspeltLevel`(word: some CustomStringConvertible) -> Bilingual { Bilingual("unknown conversion word '%\(word)'; write '%level' for the level", "未知的转换符 '%\(word)'；级别请写作 '%level'") }
   static var `noWord`: Bilingual { Bilingual("no conversion word after '%'; a percent sign itself is '%%' or '\\%'", "'%' 后面没有转换符；百分号本身写作 '%%' 或 '\\%'") }
   static func `unclosed`(sign: some CustomStringConvertible) -> Bilingual { Bilingual("'\(sign)' is not closed", "'\(sign)' 没有闭合") }
   static func `property`(name: some CustomStringConvertible) -> Bilingual { Bilingual("'${\(name)}' is set elsewhere; write its value out", "'${\(name)}' 是在别处设置的，请直接写出它的值") }

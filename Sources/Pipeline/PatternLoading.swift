@@ -3,12 +3,11 @@ package import Events
 import Input
 import Primitives
 
-/// Loads the built-in patterns and those of `--patterns` directories.
+/// Loads the built-in patterns and those of `--patterns`.
 ///
 /// A later pattern replaces an earlier one if it sets `override: true`.
 package enum PatternLoading {
   package enum Failure: Error {
-    case unlisted(directory: String)
     case unreadable(file: String)
     case file(PatternFileError)
   }
@@ -36,14 +35,13 @@ package enum PatternLoading {
 
   /// Loads the built-in patterns and the user's patterns; expressions are compiled on first use.
   /// - Returns: The extraction plan and a SHA-256 hash that identifies all pattern files.
-  package static func load(
-    directories: [String], files extra: [String] = [], detail: Detail = .matching
-  ) throws(Failure) -> (plan: ExtractionPlan, hash: String) {
+  package static func load(paths: [String], detail: Detail = .matching) throws(Failure) -> (
+    plan: ExtractionPlan, hash: String
+  ) {
     var given: [(name: String, bytes: [UInt8])] = []
-    for directory in directories { given += try texts(in: directory) }
-    for name in extra { given.append((name, try bytes(of: Path(name)))) }
+    for path in paths { given += try texts(at: path) }
     do throws(PatternFileError) {
-      if directories.isEmpty, extra.isEmpty, detail != .complete {
+      if paths.isEmpty, detail != .complete {
         let plan = try (detail == .explaining ? explainingPlan : matchingPlan).get()
         return (plan, ShippedPatterns.hash)
       }
@@ -61,16 +59,14 @@ package enum PatternLoading {
     }
   }
 
-  /// The `.yml` and `.yaml` files of a directory, sorted by name.
-  package static func texts(
-    in directory: String
-  ) throws(Failure) -> [(name: String, bytes: [UInt8])] {
-    guard let names = SmallFile.names(in: Path(directory)) else {
-      throw .unlisted(directory: directory)
+  /// The file at `path` or, for a directory, its `.yml` and `.yaml` files, sorted by name.
+  package static func texts(at path: String) throws(Failure) -> [(name: String, bytes: [UInt8])] {
+    guard let names = SmallFile.names(in: Path(path)) else {
+      return [(path, try bytes(of: Path(path)))]
     }
     let files = names.sorted().filter { $0.text.hasSuffix(".yml") || $0.text.hasSuffix(".yaml") }
-    return try files.map { Path(directory).appending($0) }
-      .map { path throws(Failure) in (path.text, try bytes(of: path)) }
+    return try files.map { Path(path).appending($0) }
+      .map { file throws(Failure) in (file.text, try bytes(of: file)) }
   }
 
   private static func bytes(of path: Path) throws(Failure) -> [UInt8] {

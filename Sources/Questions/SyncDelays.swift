@@ -99,6 +99,10 @@ package final class SyncDelays {
   package private(set) var neverChangeCount = 0
   /// The requests of which the logs of some node do not show when it applied them.
   package private(set) var unmeasuredCount = 0
+  /// The changes that are not known to be late, and whose bounds allow a delay above a lowered threshold.
+  package private(set) var undecidedCount = 0
+  /// True if the bounds of such a change are further apart than the threshold, so that the logs cannot answer.
+  private var isTooCoarse = false
   private let diagnosis: Diagnosis
   private let receiver: InputText?
   private var unknownCounts: [InputText: Int] = [:]
@@ -163,7 +167,8 @@ package final class SyncDelays {
   package var outcome: QuestionOutcome {
     guard changeCount > 0 else { return .unknown }
     guard never.isEmpty, late.isEmpty else { return .found }
-    return verdict.isFullyRead && unmeasuredNodes.isEmpty ? .clear : .incomplete
+    return verdict.isFullyRead && unmeasuredNodes.isEmpty && !isTooCoarse
+      ? .clear : .incomplete
   }
 
   /// Reads the delays on all nodes, or only those on `receiver`.
@@ -175,12 +180,16 @@ package final class SyncDelays {
       overMs ?? diagnosis.facts.lateMs
     eachChange { deliveries, delay in
       let before = (never: never.count, late: late.count, unknown: unmeasuredCount)
-      var isMeasured = false
+      var (isMeasured, mayBeLate) = (false, false)
       deliveries.borrowed.visit { one in
         if isNever(one) {
           never.append(delay(one))
         } else if hasArrived(one) {
           isMeasured = true
+          if let most = one.mostMs, most > thresholdMs, thresholdMs < facts.lateMs {
+            mayBeLate = true
+            if most - one.milliseconds > thresholdMs { isTooCoarse = true }
+          }
           if one.end.isLate(after: one.milliseconds, over: thresholdMs) { late.append(delay(one)) }
         } else if isSelected(one.node), one.end == .unknown || !one.isCertain {
           unknownCounts[one.node, default: 0] += 1
@@ -189,7 +198,11 @@ package final class SyncDelays {
       }
       if isMeasured || never.count > before.never { changeCount += 1 }
       if never.count > before.never { neverChangeCount += 1 }
-      if never.count > before.never || late.count > before.late { lateChangeCount += 1 }
+      if never.count > before.never || late.count > before.late {
+        lateChangeCount += 1
+      } else if mayBeLate {
+        undecidedCount += 1
+      }
     }
     never = never.sorted(on: { (-$0.milliseconds, $0.at, $0.node) }, by: <)
     late = late.sorted(on: { (-$0.milliseconds, $0.at, $0.node) }, by: <)

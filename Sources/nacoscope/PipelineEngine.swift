@@ -271,13 +271,11 @@ class PipelineEngine: AnalysisEngine {
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
     do throws(PatternLoading.Failure) {
       var patterns = try PatternLoading.load(
-        directories: options.patternDirectories, files: files, detail: detail)
+        paths: options.patternPaths + files, detail: detail)
       if let mask = options.mask { patterns.plan.onHost = { mask.learn(host: $0) } }
       return patterns
     } catch {
       switch error {
-      case .unlisted(let path):
-        throw UsageError(RefusalWords.patterns(path: path, reason: RunWords.unlisted))
       case .unreadable(let path):
         throw UsageError(RefusalWords.patterns(path: path, reason: RunWords.cannotRead))
       case .file(let error): throw UsageError(error.message)

@@ -145,8 +145,9 @@ struct HelpTests {
         Advanced:
               --layout FILE           custom log formats, if they are not detected: a YAML file with logback
                                       or Tomcat patterns
-              --patterns DIR          load the pattern files in DIR; a pattern with 'override: true'
-                                      replaces an earlier one; may be repeated
+              --patterns PATH         load your own patterns from a file, or from all files of a directory;
+                                      a pattern with 'override: true' replaces an earlier one; may be
+                                      repeated
               --limit RULE.KEY=VALUE  change a limit of a rule; 'rules show RULE' lists them; may be
                                       repeated
               --clock NODE=OFFSET     how far the clock of a node is ahead: node2=+1.5s, node3=-200ms; may
@@ -285,8 +286,9 @@ struct HelpTests {
         Advanced:
               --layout FILE           custom log formats, if they are not detected: a YAML file with logback
                                       or Tomcat patterns
-              --patterns DIR          load the pattern files in DIR; a pattern with 'override: true'
-                                      replaces an earlier one; may be repeated
+              --patterns PATH         load your own patterns from a file, or from all files of a directory;
+                                      a pattern with 'override: true' replaces an earlier one; may be
+                                      repeated
               --limit RULE.KEY=VALUE  change a limit of a rule; 'rules show RULE' lists them; may be
                                       repeated
               --clock NODE=OFFSET     how far the clock of a node is ahead: node2=+1.5s, node3=-200ms; may

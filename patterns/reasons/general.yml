@@ -1077,3 +1077,23 @@ patterns:
     source: {class: 'Seata', versions: 'all'}
     samples:
       - line: 'Failed to get available servers: endpoint format should like ip:port'
+  - id: reasons.own-record
+    says: {en: 'an error about a record that Nacos keeps for itself', zh: '与 Nacos 内部记录有关的错误'}
+    reason: '^.*(?:\n.*)?(?:group=''nacos_internal''|group: ?nacos_internal\b|-nacos_internal-|dataId= nacos\.ai\.)'
+    harmless: true
+    trouble:
+      severity: notice
+      wraps: true
+      title: {en: 'the nodes competed for an internal record of Nacos', zh: '各节点争用 Nacos 的一条内部记录'}
+      cause: {en: 'From 3.2 on, Nacos keeps leases for its background tasks among the configurations, in the group nacos_internal. One node gets a lease, and the others try again later. No configuration of yours is affected.', zh: '从 3.2 起，Nacos 把后台任务的租约作为配置保存在 nacos_internal 分组中。一个节点取得租约，其余节点稍后重试。你的配置不受影响。'}
+      remedy: {en: 'No action is needed.', zh: '无需处理。'}
+    source: {class: 'ConfigOpFailureAspect, ConfigOperationService, AsyncNotifyService', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: "An error occurred while executing method [addConfigInfo].\n Parameters: [null, nacos, ConfigInfo{id=0, dataId='nacos.ai.mcp.lease', group='nacos_internal'}]."
+      - line: '[publish-config-failed] config already exists. dataId: nacos.ai.resource.search.index.backfill, group: nacos_internal, namespaceId: public'
+      - line: 'Duplicate entry ''nacos.ai.resource.search.index.backfill-nacos_internal-public'' for key ''uk_configinfo_datagrouptenant'''
+      - line: '[notify-retry] target:10.0.0.2:8848 dataId:nacos.ai.resource.search.index.backfill group:nacos_internal ts:1700000000000'
+      - line: 'ConfigInfo{id=0, dataId=''nacos.ai.mcp.lease'', group=''nacos_internal'', tenant=''public''}'
+      - line: '[cas-publish-config-fail] srcIp = 10.1.1.5, dataId= nacos.ai.mcp.lease, casMd5 = 5d41402abc4b2a76b9719d911017c592, msg = server md5 may have changed.'
+    refuses:
+      - '[notify-retry] target:10.0.0.2:8848 dataId:app.yaml group:nacos_internal_tools ts:1700000000000'

@@ -517,8 +517,8 @@ operation-failed:
         en: '{node} returned {status} for the operation on {subject}, but the change was applied'
         zh: '{node} 对 {subject} 的操作返回 {status}，但之后仍被执行'
       text:
-        en: 'The request was not lost: the change was applied {delayMs} later.'
-        zh: '请求没有丢失：该变更在 {delayMs} 后生效。'
+        en: 'The request was not lost: the change was applied {delayMs} after it arrived.'
+        zh: '请求没有丢失：该变更在请求到达 {delayMs} 后生效。'
       advice:
         - {en: 'Do not repeat it.', zh: '无需重复执行。'}
     # Perhaps an error inside a 200.
@@ -703,59 +703,59 @@ service-empty:
     main:
       title: {en: '{subject} lost its last instance', zh: '{subject} 失去了最后一个实例'}
       text:
-        en: '{detail} was the last instance of {subject}, and it left the lists of {affected}. The logs do not say why. Consumers of {subject} find no instance in Nacos.'
-        zh: '{subject} 的最后一个实例 {detail} 从 {affected} 的列表中消失，没有日志说明原因。{subject} 的调用方在 Nacos 中找不到实例。'
+        en: '{detail} was the last instance of {subject}, and it left the lists of {affected}. The logs do not say why. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '{subject} 的最后一个实例 {detail} 从 {affected} 的列表中消失，没有日志说明原因。{subject} 的调用方{ended|当时|}在 Nacos 中找不到实例。'
       advice:
-        - {en: 'If {subject} should run, start it.', zh: '若 {subject} 需要运行，请启动该服务。'}
+        - {en: '{ended|No action is needed, because|If} {subject} {ended|has an instance again|should run, start it}.', zh: '{ended|无需处理，|若 }{subject} {ended|已重新有了实例|需要运行，请启动该服务}。'}
     # Its provider deregistered it.
     left:
       title: main
       text:
-        en: '{detail} was the last instance of {subject}, and it was deregistered. Consumers of {subject} find no instance in Nacos.'
-        zh: '{subject} 的最后一个实例 {detail} 已注销。{subject} 的消费者在 Nacos 中找不到实例。'
+        en: '{detail} was the last instance of {subject}, and it was deregistered. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '{subject} 的最后一个实例 {detail} 已注销。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。'
       advice: main
     # Its provider closed its connection.
     closed:
       title: main
       text:
-        en: '{detail} was the last client that published {subject}, and it closed its connection, as a process does that ends. Consumers of {subject} find no instance in Nacos.'
-        zh: '最后一个发布 {subject} 的客户端 {detail} 关闭了连接，进程退出时就是这样。{subject} 的消费者在 Nacos 中找不到实例。'
+        en: '{detail} was the last client that published {subject}, and it closed its connection, as a process does that ends. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '最后一个发布 {subject} 的客户端 {detail} 关闭了连接，进程退出时就是这样。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。'
       advice: main
     # Somebody else removed the last instance.
     asked:
       title: main
       text:
-        en: 'A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} find no instance in Nacos.'
-        zh: '{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的消费者在 Nacos 中找不到实例。'
+        en: 'A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。'
       advice: main
     # Instances are registered and offline.
     offline:
       title: {en: '{subject} {ended|had|has} no instance online', zh: '{subject} 没有在线实例'}
       text:
-        en: 'A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.'
-        zh: '{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者在 Nacos 中找不到实例。'
+        en: 'A request from {detail} through {node} took the last instance of {subject} offline. The service {ended|had|has} {hidden} registered {hidden|instance|instances}, but none {ended|was|is} online. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。'
       advice:
-        - {en: 'Put at least one of its instances online.', zh: '请至少将一个实例上线。'}
+        - {en: '{ended|No action is needed, because an instance is online again|Put at least one of its instances online}.', zh: '{ended|无需处理，已有实例重新上线|请至少将一个实例上线}。'}
     # No heartbeat came.
     silent:
       title: main
       text:
-        en: '{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} find no instance in Nacos.'
-        zh: '{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的消费者在 Nacos 中找不到实例。'
+        en: '{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。'
       advice: main
     # The connection of the last client ended.
     disconnected:
       title: main
       text:
-        en: '{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} find no instance in Nacos.'
-        zh: '最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的消费者在 Nacos 中找不到实例。'
+        en: '{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的消费者{ended|当时|}在 Nacos 中找不到实例。'
       advice: main
     # A standalone node started again, and nobody registered it anew.
     starting:
       title: {en: '{subject} did not register again after {affected} started', zh: '{affected} 重新启动后，{subject} 没有再注册'}
       text:
-        en: '{detail} was an instance of {subject} until {affected} stopped. A client that runs registers again by itself within a minute, and none did. Consumers of {subject} find no instance in Nacos.'
-        zh: '{affected} 停止之前，{detail} 是 {subject} 的实例。仍在运行的客户端会在一分钟内自行重新注册，但没有客户端这样做。{subject} 的调用方在 Nacos 中找不到实例。'
+        en: '{detail} was an instance of {subject} until {affected} stopped. A client that runs registers again by itself within a minute, and none did. Consumers of {subject} {ended|found|find} no instance in Nacos.'
+        zh: '{affected} 停止之前，{detail} 是 {subject} 的实例。仍在运行的客户端会在一分钟内自行重新注册，但没有客户端这样做。{subject} 的调用方{ended|当时|}在 Nacos 中找不到实例。'
       advice: main
     # Several times.
     again:

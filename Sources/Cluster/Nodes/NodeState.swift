@@ -366,7 +366,10 @@ package final class NodeState {
     case .nodeStopping:
       starting = nil
       stopping.append(Citation(event))
-      if !hasComeUp, event.at - processStart <= Tolerance.longestStart {
+      let saidItStarts =
+        started.last?.at ?? .distantPast < lastStillStarting
+        && event.at - lastStillStarting <= Tolerance.longestStop
+      if saidItStarts || !hasComeUp && event.at - processStart <= Tolerance.longestStart {
         failedStartStops.insert(Citation(event))
         if event.log == .nacos, beganAlone { lingers = true }
       }

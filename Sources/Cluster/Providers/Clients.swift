@@ -111,9 +111,12 @@ package struct Clients: ClusterPart {
   }
 
   /// True for the stand-in of an instance that may have left in a period; only its own node would have named its service.
-  package func mayHaveLeftUnseen(_ client: ClientID, from: Instant, to: Instant) -> Bool {
-    names.isStandIn(client)
-      && servers.contains {
+  package func mayHaveLeftUnseen(
+    _ client: ClientID, of service: ServiceID, from: Instant, to: Instant
+  ) -> Bool {
+    guard names.isStandIn(client) else { return false }
+    return cluster.prior.doubt(about: [ServiceMember.client(client)], of: service).happened(by: to)
+      || servers.contains {
         cluster.interruptions.hasProvedLoss(in: .namingServer, on: $0, during: from..<max(from, to))
       }
   }

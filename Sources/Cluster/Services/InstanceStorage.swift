@@ -36,6 +36,7 @@ package final class InstanceStorage {
     // From 2.0 on these lists are only a late copy, and just naming-server.log shows the mode.
     if !hasDatums, cluster.nodes[event.node].hasClientSyncs { return }
     guard event.kind == .listed, event.isStillListed else {
+      if hasDatums, isFirstLineOfDeparted(&event, cluster) { return applyDatum(&event, cluster) }
       let isMissing = event.kind == .unlisted && event.b == 0 && twins.removeAssumed(event)
       let key = event.instance.key(on: event.node)
       let endsListChange = (event.kind == .listed ? removedByList : addedByList).contains(key)
@@ -52,6 +53,23 @@ package final class InstanceStorage {
     if hasDatums { twins.assume(event, isPersistent: !isPersistent(event.instance)) }
     cluster.requestReader.recordTwin(of: event)
     applyDatum(&event, cluster)
+  }
+
+  /// True for the `{IP-DEAD}` of an instance that registered before the logs begin, if its namespace is clear.
+  private func isFirstLineOfDeparted(_ event: inout Event, _ cluster: ClusterState) -> Bool {
+    guard event.kind == .unlisted, event.b == 1, !event.instance.isNone,
+      !cluster.coverage.isLoggedSinceStart(event.node, at: event.at),
+      namesakes(of: event).allSatisfy({ listedUntil[$0.key(on: event.node)] == nil })
+    else { return false }
+    let others = servicesByName.of(event.service, names).filter {
+      $0 != event.service && names.group($0) == names.group(event.service)
+    }
+    guard let other = others.first else { return true }
+    guard others.count == 1, cluster.views.knownSlot(event.service, event.node) == nil else {
+      return false
+    }
+    (event.service, event.instance) = (other, names.instance(other, names.address(event.instance)))
+    return true
   }
 
   func applyDatum(_ event: inout Event, _ cluster: ClusterState) {

@@ -1,4 +1,5 @@
 import Cluster
+import Events
 import Primitives
 
 /// The action that a logged error needs from the user.
@@ -95,6 +96,7 @@ extension DispositionRule {
       Self("cluster-shutdown", .harmless, omits: true) { $0.followsClusterShutdown },
       Self("ordinary-start", .harmless, omits: true) { $0.isPartOfOrdinaryStart },
       Self("no-override-rules", .harmless, omits: true) { $0.logged.isAboutOverrides },
+      Self("own-record", .harmless, omits: true) { $0.logged.cause == PatternDefinition.ownRecord },
       Self("below-threshold", .harmless, omits: true) { $0.isBelowThreshold },
     ],
     .coverage: [
@@ -127,7 +129,7 @@ extension DispositionRule {
       Self("write-not-repeated", .toDo, severity: .warning, certainty: .proved) { $0.isLostWrite },
       Self("keeps-failing", .toDo, severity: .warning, certainty: .proved) { $0.keepsFailing },
       Self("floods-log", .toCheck, certainty: .likely) { $0.isMinorInLongLog && $0.floodsLog },
-      Self("minor", .harmless, certainty: .proved) { $0.isMinorInLongLog },
+      Self("minor", .harmless, severity: .notice, certainty: .proved) { $0.isMinorInLongLog },
       Self("recovered", .resolved) { $0.isOver && $0.error.disposition != .resolved },
       Self("known-notice", .harmless) { !$0.isOver && $0.error.isRemark },
       Self("ongoing-fault", .toDo) { !$0.isOver && $0.error.verdict == .proved },

@@ -88,10 +88,11 @@ extension ErrorFacts {
     }
   }
 
-  /// True for the error about a stall that a finding reports as a sleep.
+  /// True for the error about a stall that a finding reports as a sleep, or a short one on a machine that keeps sleeping.
   var isAboutReportedSleep: Bool {
-    logged.resource == .stall
-      && [error.began, error.ended].allSatisfy { moment in
+    guard logged.resource == .stall else { return false }
+    return !logged.isSleep && context.sleepers.contains(error.affected)
+      || [error.began, error.ended].allSatisfy { moment in
         context.sleeps.contains {
           $0.affected == error.affected && abs($0.ended - moment) <= Tolerance.recovery
         }

@@ -7,7 +7,7 @@ extension ErrorFacts {
   /// Number of failed pushes in one lasting episode that is no longer routine.
   private static let manyFailedPushes: Int64 = 10
 
-  private var isPushTimeout: Bool { logged.pattern == "reasons-core-naming.push-timeout" }
+  private var isPushTimeout: Bool { logged.pattern == LoggedErrorRules.pushTimeout }
 
   private var isPushFailure: Bool { logged.event == .pushFailed || isPushTimeout }
 
@@ -16,11 +16,8 @@ extension ErrorFacts {
   /// The subscriber had just exited, or answered too early and gets the list again.
   var isRoutinePushFailure: Bool {
     guard isPushFailure, !logged.isPasted, showsWorkingPushes else { return false }
-    // An exit fails one push for each service. In the push log a timeout only gives the reason of the line before it,
-    // and those of all subscribers form one episode.
-    let isPassing =
-      logged.isBrief || error.measured[.count] ?? 1 < Self.manyFailedPushes
-      || isPushTimeout && error.opener?.log == .namingPush
+    // An exit fails one push for each service.
+    let isPassing = logged.isBrief || error.measured[.count] ?? 1 < Self.manyFailedPushes
     return isPassing && !context.others.hasPushFailure(on: state.node, around: error)
   }
 

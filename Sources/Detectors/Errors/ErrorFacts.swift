@@ -18,6 +18,8 @@ final class ErrorContext {
   let ghosts: Set<InstanceID>
   /// The findings about instances that a node removed on waking.
   let sleeps: [Finding]
+  /// The writers that have logged more sleeps than short pauses, which are then short sleeps.
+  let sleepers: Set<[NodeID]>
   let failedCalls: [NodeID: [FailedCalls]]
   /// Time of the last record with a known date among the servers, and among the applications.
   private(set) var lastDated: [WriterRole: Instant] = [:]
@@ -52,6 +54,13 @@ final class ErrorContext {
     failedCalls = Dictionary(grouping: standing.compactMap(\.calls), by: \.consumer)
     ghosts = Set(standing.borrowed.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
     sleeps = standing.borrowed.filter { $0.rule == .instanceExpired && $0.variant == .slept }
+    let pauses = errors.borrowed.filter {
+      $0.logged?.resource == .stall || $0.logged?.isSleep == true
+    }
+    sleepers = Set(
+      Dictionary(grouping: pauses, by: \.affected).filter { _, all in
+        2 * all.count { $0.logged?.isSleep == true } > all.count
+      }.keys)
     hasSeveralApplications = cluster.applications.count > 1
     lastDated[.server] = cluster.lastDated(of: cluster.servers)
     lastDated[.application] = cluster.lastDated(of: cluster.applications)
@@ -93,6 +102,9 @@ final class ErrorFacts {
 
   /// Number of errors of one kind that count as flooding an application's log.
   private static let floodCount: Int64 = 200
+
+  /// Number of refused requests in one episode that show a program rather than a person.
+  private static let repeatedRequests: Int64 = 3
 
   /// Returns nil for a finding that is not a logged error.
   init?(_ error: Finding, _ context: ErrorContext) {
@@ -314,13 +326,19 @@ final class ErrorFacts {
 
   /// True for a minor error in a log that shows normal work too.
   var isMinorInLongLog: Bool {
-    guard logged.isMinor, !logged.isPasted, error.severity == .notice, logged.doubt == nil else {
-      return false
-    }
+    let isMinor = logged.isMinor && error.severity == .notice || isStrayRequest
+    guard isMinor, !logged.isPasted, logged.doubt == nil else { return false }
     let at = logged.isFromApplication ? error.ended : error.began
     return at - (state.firstSeen ?? error.began) > LoggedErrorRules.quietAfterSingleMs
       || state.started.contains { $0.at < error.began }
       || logged.isFromApplication && context.hasSeveralApplications
+  }
+
+  /// True if a server refused a few requests, and no caller kept sending them.
+  private var isStrayRequest: Bool {
+    guard logged.isAboutRequest, !logged.isFromApplication else { return false }
+    let perEpisode = (error.measured[.count] ?? 1) / (error.measured[.episodes] ?? 1)
+    return perEpisode < Self.repeatedRequests || error.ended - error.began < LoggedErrorRules.near
   }
 
   /// True for a server's error that goes on until the logs end, however mild its reason is.

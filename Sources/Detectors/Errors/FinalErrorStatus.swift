@@ -109,8 +109,13 @@ final class FinalErrorStatus {
         || logged.isReason && logged.suppressionConditions.contains(.offered))
   }
 
-  /// True if the error comes from running the shell script on Windows, and another start succeeded.
-  var isFromWrongScript: Bool { isBesideStart && state.triedShellOnWindows }
+  /// True if the error comes from running the shell script on Windows, and Java came up at another start.
+  var isFromWrongScript: Bool {
+    guard state.triedShellOnWindows, SyntheticTime.holds(error.ended.milliseconds) else {
+      return false
+    }
+    return isBesideStart || state.lastDated != nil
+  }
 
   /// True if the error cannot be from the same day as the log that records the starts.
   var isFromEarlierDay: Bool { lacksDay && state.ranAndStopped(before: error.began - settling) }

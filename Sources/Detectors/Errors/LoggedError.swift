@@ -6,6 +6,8 @@ package import Primitives
 package struct LoggedError: Sendable {
   package static let unknown = "unknown"
   private static let startFailed = "reasons.start-failed"
+  static let slept = "reasons-operating.slept"
+  private static let databaseSilent = "reasons.database-silent"
   /// The id of the pattern; `unknown` where there is none.
   package let pattern: String
   /// True if the pattern describes why something failed rather than what failed.
@@ -53,6 +55,8 @@ package struct LoggedError: Sendable {
   /// True if the error is in a log that does not record starts, such as error.log, and no other log was written at the
   /// time.
   var isApartFromStarts = false
+  /// True if a server logged the error in a module other than naming and the core.
+  var isOfOtherModule = false
   /// True if the peer in the message is the node itself.
   var isPeerSelf = false
   /// True if a standalone node logged the error.
@@ -175,6 +179,17 @@ package struct LoggedError: Sendable {
 
   /// What the process lacked, according to the reason or else the pattern.
   var resource: ErrorDefinition.Resource? { reason?.resource ?? definition.resource }
+
+  /// True for a pause that is too long for a garbage collection.
+  var isSleep: Bool { cause == Self.slept }
+
+  var isAboutRequest: Bool { (hasReason ? reason ?? definition : definition).isAboutRequest }
+
+  /// True for an error of the configuration module, or another that has nothing to do with instances.
+  package var isBesideRegistry: Bool { isOfOtherModule && resource == nil && !isLasting }
+
+  /// True if a node that is down, paused or cut off can cause the error.
+  package var mayFollowNodeProblem: Bool { suppressionConditions.contains(.disturbed) }
 
   var harmsShutdown: Bool { definition.harmsShutdown || hasReason && reason?.harmsShutdown == true }
 
@@ -351,8 +366,23 @@ package struct LoggedError: Sendable {
     return own.capitalised + Bilingual(": ", "：") + why
   }
 
-  /// The part of the text that explains the error and quotes no exception.
-  package var usualCause: Bilingual {
+  /// The part of the text that explains the error; it quotes an exception only if that decides the cause.
+  package var usualCause: Bilingual { failedConnection ?? likelyCause }
+
+  /// How the attempt to connect to a database ended, if the trace shows that.
+  private var failedConnection: Bilingual? {
+    guard cause == Self.databaseSilent, let innermost = placeholders[LoggedErrorFields.innermost]
+    else { return nil }
+    let named = ErrorWords.innermost(exception: "{innermost}")
+    if ["refused", "拒绝连接"].contains(where: innermost.contains) {
+      return Bilingual(sentences: [ErrorWords.connectionRefused, named, ErrorWords.ownContainer])
+    }
+    let isTimeout = ErrorHeuristics.Family(of: innermost) == .slow
+    return Bilingual(
+      sentences: isTimeout ? [ErrorWords.connectionTimedOut, named] : [named, likelyCause])
+  }
+
+  private var likelyCause: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
     var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [cause(of: definition)]
     if let reason {
@@ -368,7 +398,7 @@ package struct LoggedError: Sendable {
 
   private var text: Bilingual {
     var parts: [Bilingual] = []
-    if let innermost = placeholders[LoggedErrorFields.innermost] {
+    if failedConnection == nil, let innermost = placeholders[LoggedErrorFields.innermost] {
       parts.append(ErrorWords.innermost(exception: "{innermost}"))
       // No pattern matches this exception, or it would be the reason.
       let family = ErrorHeuristics.Family(of: innermost)

@@ -97,6 +97,8 @@ package struct LoggedErrorRules: UntimedDetector {
   private var closedAt: [NodeID: Instant] = [:]
   /// The last error of an application.
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?
+  /// The last failed push of each node.
+  private var lastPush: [NodeID: (key: EpisodeKey, at: Instant)] = [:]
   /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
   static let quietAfterSingleMs = OwnDuration.minutes(5)
   /// Longest gap between two events that may be related, in ms.
@@ -107,6 +109,8 @@ package struct LoggedErrorRules: UntimedDetector {
     title: ErrorWords.flappingTitle(name: "{name}"),
     cause: ErrorWords.flappingCause,
     remedy: ErrorWords.flappingRemedy)
+  private static let pushTrace = "naming-push.reason"
+  static let pushTimeout = "reasons-core-naming.push-timeout"
   private static let outdatedChange = "config.outdated"
   private static let dubboOverrides = "client-spring.dubbo-overrides"
   private static let dubboEmptyList = "reasons-java-rpc.dubbo-empty-list"
@@ -242,8 +246,18 @@ package struct LoggedErrorRules: UntimedDetector {
 
   /// True for the patterns that say that the process stood still.
   private func isStandstill(_ pattern: Int) -> Bool {
-    let ids = ["reasons-operating.slept", "reasons-operating.stood-still"]
+    let ids = [LoggedError.slept, "reasons-operating.stood-still"]
     return pattern >= 0 && ids.contains(patterns?[PatternIndex(pattern)].id ?? "")
+  }
+
+  /// Returns true if the error is the stack trace of the push that has just failed, and lets it give the reason.
+  private mutating func addTraceToPush(_ event: Event, _ key: EpisodeKey) -> Bool {
+    guard let push = lastPush[key.node], event.at - push.at <= Self.moment, key.reason == nil,
+      [Self.pushTrace, Self.pushTimeout].contains(definition(key)?.id)
+    else { return false }
+    // A push over UDP that was not confirmed has no trace.
+    if push.key.reason == nil { episodes.open[push.key]?.note.reason = event.reasonPattern }
+    return true
   }
 
   private mutating func recordError(_ event: Event, _ cluster: ClusterState) {
@@ -257,6 +271,7 @@ package struct LoggedErrorRules: UntimedDetector {
     var key = EpisodeKey(
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,
       name: event.name, instance: event.name.isNone ? .none : event.instance)
+    if addTraceToPush(event, key) { return }
     // The request was under way when the leader was elected.
     if event.at - lastElection <= Self.moment,
       let at = elected[GroupOnNode(group: key.name, node: key.node)],
@@ -282,6 +297,9 @@ package struct LoggedErrorRules: UntimedDetector {
     if episodes.open.isCrowded, episodes.open[key] == nil {
       key.name = .none
       key.instance = .none
+    }
+    if definition(key)?.event == EventKind.pushFailed.rawValue {
+      lastPush[key.node] = (key, event.at)
     }
     // An application writes an error into error.log and into the log of all its lines.
     if event.log == .client {
@@ -507,6 +525,9 @@ package struct LoggedErrorRules: UntimedDetector {
     finding.logged?.isFromApplication = details.event.log == .client
     finding.logged?.isApartFromStarts =
       details.isUnwitnessed && !withStarts.contains(details.event.evidence.source)
+    finding.logged?.isOfOtherModule =
+      [.config, .persistence, .sideModules].contains(details.event.log)
+      || details.event.log.isServerLog && definition?.logs.contains(.config) == true
     finding.logged?.isPeerSelf = details.isOfItself
     finding.logged?.isStandalone = details.isAlone && details.event.log.isServerLog
     finding.logged?.peer = details.unreached

@@ -66,7 +66,7 @@ extension OperationRules {
         }
       finding.evidence = done.flatMap(\.evidence)
       if let first = done.compactMap(\.from).min() {
-        finding.measured[.delayMs] = max(0, first - facts.span.to)
+        finding.measured[.delayMs] = max(0, first - facts.span.from)
       }
     default: finding.variant = .main
     }
@@ -245,7 +245,8 @@ extension OperationRules {
       }
       let haveLeft = held.allSatisfy { client in
         deregistered.contains { $0.client == client }
-          || cluster.clients.mayHaveLeftUnseen(client, from: facts.span.from, to: mark.at)
+          || cluster.clients.mayHaveLeftUnseen(
+            client, of: facts.operation.service, from: facts.span.from, to: mark.at)
       }
       if !held.isEmpty, haveLeft { continue }
       // After a node has failed, its peers hold the provider's earlier connection for three minutes.
@@ -257,7 +258,9 @@ extension OperationRules {
       // A gRPC client's port is not in its lines: with several instances at the address it may have been another's.
       let address = cluster.names.address(facts.operation.instance)
       let neighbours = cluster.named.of(facts.operation.service, at: cluster.names.ip(address))
-      let byAddress = holders.flatMap(publishers).allSatisfy { cluster.names.isConnection($0) }
+      let byAddress = holders.flatMap(publishers).allSatisfy {
+        cluster.names.isConnection($0) || cluster.names.isStandIn($0)
+      }
       let unsure = byAddress && neighbours.count > 1
       return OfflineExpiry(
         line: mark.citation, holders: holders.map(\.node),

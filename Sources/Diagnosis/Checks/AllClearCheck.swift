@@ -65,8 +65,8 @@ package enum AllClearCheck {
   /// What the logs lack for an all-clear; nil if they lack nothing.
   private static func limit(of facts: Facts, gaps: [Facts.Gap]) -> Self? {
     let logs = facts.nodes.flatMap(\.logs)
-    let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
-    let missed = logs.reduce(0) { $0 + $1.unmatched }
+    let understood = logs.reduce(0) { $0 + $1.matched + $1.known + $1.unimportant }
+    let missed = logs.reduce(0) { $0 + $1.unmatched - $1.unimportant }
     guard understood + missed > 0 else { return .nothingRead }
     // Most application lines are expected to match no pattern, and every error is reported anyway.
     guard missed <= understood || facts.input == .history(.applications) else {

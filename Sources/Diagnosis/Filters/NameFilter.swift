@@ -186,7 +186,9 @@ private struct NameFilter {
 
   /// True for a fault of a whole Nacos node that continues when the logs end.
   private func isOpenNodeFault(_ finding: Facts.Finding) -> Bool {
-    guard finding.isLeftToDo, finding.disposition != .toCheck else { return false }
+    guard finding.isLeftToDo, finding.disposition != .toCheck, !finding.isBesideRegistry else {
+      return false
+    }
     return finding.subject == Facts.Subject() && !finding.isAboutLogs
       && !finding.nodes.affected.contains(where: facts.applications.contains)
   }

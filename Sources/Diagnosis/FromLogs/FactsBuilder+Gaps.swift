@@ -31,9 +31,19 @@ extension FactsBuilder {
   /// The present members according to the member lists or, without those, the targets of syncs.
   var listedMembers: [String] {
     let listed = cluster.membership.largestList
-    guard listed.isEmpty else { return listed }
+    guard listed.isEmpty else { return withoutAliases(listed) }
     let peers = facts.sync.grouped(by: \.from).map { [$0[0].from] + $0.map(\.to) }
     return peers.max { $0.count < $1.count }?.map(\.unredacted) ?? []
+  }
+
+  /// Counts a node once that is listed by a loopback address, and has added its own address with the same port.
+  private func withoutAliases(_ members: [String]) -> [String] {
+    let own = Set(cluster.servers.flatMap(cluster.nodeNames.addresses(of:))).intersection(members)
+    let ports = Set(own.filter { !$0.hasPrefix("127.") }.compactMap { InputText($0).port })
+    return members.filter { member in
+      let isLoopback = member.hasPrefix("127.") || member.hasPrefix("localhost:")
+      return !isLoopback || InputText(member).port.map(ports.contains) != true
+    }
   }
 
   /// Those of the members that may have no logs among the `readCount` servers.
@@ -53,7 +63,8 @@ extension FactsBuilder {
   private var unreadMembers: [Facts.Gap] {
     let present = (members: listedMembers, until: Instant.distantFuture)
     return ([present] + cluster.membership.formerMembers.reversed()).lazy.compactMap {
-      members, until in
+      listed, until in
+      let members = self.withoutAliases(listed)
       let readCount = self.cluster.membership.readMemberCount(at: until - 1)
       let names = self.withoutLogs(members, readCount: readCount)
       guard !names.isEmpty else { return nil }

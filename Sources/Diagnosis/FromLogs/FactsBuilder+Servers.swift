@@ -10,6 +10,7 @@ extension FactsBuilder {
     facts.isStandalone = isStandalone
     facts.shutdown = cluster.shutdown?.milliseconds
     facts.gaveUpStarting = cluster.gaveUpStarting
+    facts.keptFailingToStart = cluster.keptFailingToStart
     facts.starting = cluster.primaryNodes.compactMap { node in
       cluster.nodes[node].unfinishedStart.map { (nodeName(node), $0.milliseconds) }
     }

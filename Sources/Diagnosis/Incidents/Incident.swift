@@ -101,7 +101,8 @@ package struct Incident {
       // Every outage ends with a stale cache, so any other cause says more.
       return callFindings.preferring { $0.isOngoing }
         .preferring { $0.calls?.causes.contains { $0 != .balancerCache } == true }.withMostCalls
-    case .emptyService: return findings.borrowed.first { $0.isEmptyService }
+    case .emptyService:
+      return findings.borrowed.filter { $0.isEmptyService }.preferring(\.isOngoing).first
     case .nodeProblem, .hostLeft: return findings.first
     case .loggedError, .other:
       if let malfunction { return malfunction }

@@ -69,7 +69,7 @@ package struct Trouble {
     start = finding.latestStart
     let end = max(start, finding.interval.to ?? start)
     isSevere = finding.severity >= .warning || finding.disposition?.isTask == true
-    if finding.hasOwnCause { ownCause = finding.rule }
+    if finding.hasOwnCause || finding.isUnrelatedError { ownCause = finding.rule }
     if !finding.isAboutInstance { lastLine = end }
     let application = finding.nodes.affected.first(where: surroundings.applications.contains)
     if finding.dependsOnCluster, application == nil {

@@ -36,6 +36,8 @@ package struct Facts: Sendable {
   package var shutdown: Int64?
   /// True if the shutdown ended nodes that were still starting.
   package var gaveUpStarting = false
+  /// True if the starts before had failed too.
+  package var keptFailingToStart = false
   /// True if the logs show that the servers run standalone.
   package var isStandalone = false
   /// Nodes still starting when their logs end, with the time the start began.
@@ -217,6 +219,8 @@ package struct Facts: Sendable {
     /// Number of records matched by a pattern that emits no event, so that no rule uses them.
     package var known: Int64 = 0
     package var unmatched: Int64 = 0
+    /// Number of the unmatched records that were read, and are neither errors nor in a log about the registry.
+    package var unimportant: Int64 = 0
     package var span = Interval()
     package var gaps: [Interval] = []
     /// True if the log's appender drops records under load.

@@ -183,10 +183,10 @@ extension EventExtractor {
   /// Whether a heartbeat's response size in bytes indicates the error "unknown instance".
   ///
   /// Code 20404 of 1.x takes 40 bytes when relayed and 51 locally, give or take one, since it includes a heartbeat
-  /// interval of three to five digits. Code 21003 of v3 takes 68. 2.x responds as if it knew the instance. Source:
+  /// interval of three to five digits. Code 21003 of v3 takes 57 or 68. 2.x responds as if it knew the instance. Source:
   /// docs/contributing/nacos.md, Heartbeats.
   static func isUnknownInstance(_ size: Int64, _ version: UInt8) -> Bool {
-    version == 3 ? size == 68 : (39...41).contains(size) || (50...52).contains(size)
+    version == 3 ? size == 57 || size == 68 : (39...41).contains(size) || (50...52).contains(size)
   }
 
   // MARK: everything else

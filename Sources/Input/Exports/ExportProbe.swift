@@ -15,7 +15,7 @@ enum ExportProbe: Equatable {
     let lines = head.trimmingPrefix(InvisibleCharacters.byteOrderMark).prefix(4_096).split(
       separator: 0x0A)
     let first = lines.first { $0.contains { $0 > 0x20 } && !ExportScanner.isRemark($0) } ?? []
-    return PastedJSONBuffer.begins(Array(first.trimmingPrefix("data: ".utf8)))
+    return PastedJSONBuffer.begins(Array(ExportRecord.withoutFraming(first)))
   }
 
   /// The line of the error in a file that was to be a page of an export; nil if it has none.

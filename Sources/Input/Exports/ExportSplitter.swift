@@ -74,7 +74,7 @@ final class ExportSplitter {
     guard let index = index(of: origin) else { return }
     let (time, level) = (record.collectedAt, record.knownLevel)
     summarize(record, time, hasLevel: level != nil, layout, in: &summaries[index])
-    let digits = record[.offset].lazy.filter(\.isDigit).prefix(18)
+    let digits = record.offset.lazy.filter(\.isDigit).prefix(18)
     let offset = digits.isEmpty ? nil : digits.reduce(Int64(0)) { $0 * 10 + Int64($1 & 15) }
     var major = time?.nanoseconds ?? 0
     // Offsets are exact, but begin again when a log rotates.

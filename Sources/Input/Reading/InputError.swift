@@ -83,7 +83,7 @@ package struct InputError: Error, Hashable, Sendable {
     /// A followed stream has lines of more files than the limit.
     case tooManyFiles(most: Int)
     /// A custom layout matches no leading line of `file`, nor of `others` more files.
-    case layoutFitsNothing(file: String, others: Int)
+    case layoutFitsNothing(file: String, others: Int, line: String, column: Int)
     case noSuchLine(Int)
   }
 
@@ -194,9 +194,11 @@ package struct InputError: Error, Hashable, Sendable {
       InputErrorWords.placeIsFull(offset: offset, reason: text(errno))
     case .inputTooLong(let most, let offset):
       InputErrorWords.inputTooLong(most: most, offset: offset)
-    case .layoutFitsNothing(let file, 0): InputErrorWords.layoutMissesFile(file: file)
-    case .layoutFitsNothing(let file, let others):
-      InputErrorWords.layoutMissesFiles(file: file, others: others, all: others + 1)
+    case .layoutFitsNothing(let file, 0, let line, let column):
+      InputErrorWords.layoutMissesFile(file: file, column: column, text: line)
+    case .layoutFitsNothing(let file, let others, let line, let column):
+      InputErrorWords.layoutMissesFiles(
+        file: file, others: others, column: column, text: line, all: others + 1)
     case .noSuchLine(let line): InputErrorWords.noSuchLine(line: line)
     }
   }

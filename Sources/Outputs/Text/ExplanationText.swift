@@ -109,8 +109,10 @@ package struct ExplanationText {
     var lines = [
       row(.log, list(reading.logs.map(\.name))),
       row(.pattern, "\(words(pattern.id))  (\(words(pattern.file)):\(pattern.fileLine))"),
-      row(.source, words("\(pattern.sourceClass), \(pattern.versions)")),
     ]
+    if !pattern.sourceClass.isEmpty {
+      lines.append(row(.source, words("\(pattern.sourceClass), \(pattern.versions)")))
+    }
     lines += reading.fields.map { row(.field, "\(words($0.name)) = \(clean.value($0))") }
     if let does = reading.does { lines.append(row(.does, "\(words.language.pick(does))")) }
     if reading.isTruncated {

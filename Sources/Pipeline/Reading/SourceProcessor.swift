@@ -22,6 +22,9 @@ final class SourceProcessor {
   private(set) var isOver = false
   private(set) var tally = ExtractionCounts()
   private(set) var shapes: UnmatchedLineCounter
+  /// The numbers of unmatched records that are errors, and that have no level.
+  private(set) var unknownErrors = 0
+  private(set) var unknownWithoutLevel = 0
   private(set) var errors: [InputError] = []
   /// The number of uncompressed bytes processed.
   private(set) var bytes: Int64 = 0
@@ -117,6 +120,8 @@ final class SourceProcessor {
     for index in tally.unmatchedInBatch {
       let record = batch.records[Int(index)]
       unmatchedBytes += Int64(record.ref.length)
+      if record.level == .error || record.level == .fatal { unknownErrors += 1 }
+      if record.level == .none { unknownWithoutLevel += 1 }
       shapes.add(kind: kind, line: text.extracting(record.message.indices), ref: record.ref)
     }
   }

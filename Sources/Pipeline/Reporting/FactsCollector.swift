@@ -249,6 +249,7 @@ struct FactsCollector {
       log.matched += Int64(run.tally.matched)
       log.known += Int64(run.tally.known)
       log.unmatched += Int64(run.tally.unmatched + run.tally.unread)
+      log.unimportant += Int64(run.tally.unmatched + run.tally.unread - run.unreadCount)
       log.lossy = run.kind.dropsLinesUnderLoad
       let zone = Int64(analyzer.timeline.zones(of: id).first?.minutes ?? 0) * 60_000
       if coverage.total.firstTimestamp != Record.noTimestamp {
@@ -325,10 +326,14 @@ struct FactsCollector {
       if total.cutRecords > 0 { addLoss(.cut(bytes: total.cutBytes, records: total.cutRecords)) }
       let crowd = run.reader.crowdedOut.records
       if crowd > 0 { addLoss(.crowded(most: SourceReader.maxRecordsPerSecond, records: crowd)) }
-      let unknown = Int(run.tally.unmatched + run.tally.unread)
-      if run.isMostlyUnknown, !run.timestamps.isMostlyUnread {
+      if run.isMostlyUnread, !run.timestamps.isMostlyUnread {
+        let (records, unknown) = (run.tally.records, run.unreadCount)
         made.append(
-          .init(file, .notUnderstood(records: run.tally.records, unknown: unknown)))
+          .init(
+            file,
+            run.mayNeedLayout
+              ? .notUnderstood(records: records, unknown: unknown)
+              : .unknownMessages(records: records, unknown: unknown)))
       }
     }
     return made

@@ -67,6 +67,9 @@ struct AnswerHeader: SectionBuilder {
 
   private var shutdown: RichText? {
     guard let time = facts.shutdown.map(clock.second), !facts.endsUndated else { return nil }
+    if facts.keptFailingToStart, let end = facts.span.to {
+      return words(WordingAnswer.startFailed(time: clock.second(end)))
+    }
     let hasFailed = facts.gaveUpStarting && facts.standaloneFindings.hasErrorLeftToDo
     return words(hasFailed ? WordingAnswer.startFailed(time: time) : .shutDown(time: time))
   }

@@ -18,6 +18,8 @@ extension Facts.InputProblem {
     case .crowded(let most, let records): WordingNotice.crowded(most: most, records: records)
     case .notUnderstood(let records, let unknown):
       WordingNotice.notUnderstood(records: records, unknown: unknown)
+    case .unknownMessages(let records, let unknown):
+      WordingNotice.unknownMessages(records: records, unknown: unknown)
     case .unreadTimestamps: WordingNotice.unreadTimestamps
     case .mixedNodes: WordingNotice.mixedNodes
     case .fullTable(let table): table.notice

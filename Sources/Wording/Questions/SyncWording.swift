@@ -27,6 +27,8 @@ package struct SyncWording {
     return switch delays.outcome {
     case .unknown: .nothingMeasured
     case .clear: .noneLate(changes: changes, limit: limit)
+    case .incomplete where delays.undecidedCount > 0:
+      .undecided(changes: changes, count: delays.undecidedCount, limit: limit)
     case .incomplete: .noneLateInPart(changes: changes, limit: limit)
     case .found where delays.never.isEmpty: .late(changes: changes, count: count, limit: limit)
     case .found where delays.late.isEmpty: .onlyNever(changes: changes, count: count)
@@ -47,12 +49,17 @@ package struct SyncWording {
   package var caveats: [RichText] {
     var notes = wording.caveats(delays.verdict, delays.outcome)
     if delays.outcome == .unknown, !wording.facts.servers.isEmpty {
-      notes.append(words(WordingDelay.needs))
+      let facts = wording.facts
+      let isAlone = facts.servers.count == 1 && !facts.gaps.contains(where: \.isOfMembers)
+      notes.append(words(isAlone && !facts.showsNoLists ? WordingDelay.singleServer : .needs))
     }
     if !delays.unmeasuredNodes.isEmpty {
       notes.append(words(WordingDelay.unmeasuredNodes(nodes: NameList(delays.unmeasuredNodes))))
     } else if delays.unmeasuredCount > 0 {
       notes.append(words(WordingDelay.unmeasured(count: delays.unmeasuredCount)))
+    }
+    if delays.outcome == .clear, delays.undecidedCount > 0 {
+      notes.append(words(WordingDelay.nearThreshold(count: delays.undecidedCount)))
     }
     if case let (count, nodes) = delays.decidedByClocks, count > 0 {
       notes.append(words(WordingDelay.clockDecides(count: count, nodes: NameList(nodes))))

@@ -9,13 +9,29 @@ package struct VerdictNotes: SectionBuilder {
   /// A sentence for each gap; of those that lack only a period, the longest few.
   package func sentences(on gaps: [Facts.Gap]) -> [RichText] {
     if let search = gaps.first(where: \.isSearch) { return [sentence(on: [search])] }
-    let others = gaps.filter { $0.kind != .log }
+    let silences = wording.options.showsAll ? [] : gaps.filter(isSilenceOfOnlyServer)
+    let others = gaps.filter { $0.kind != .log && !silences.contains($0) }
     let limit = wording.options.showsAll ? Int.max : Wording.maxNames
     let sentences = wording.lines(for: others, limit: limit, more: WordingGap.more) {
       sentence(on: [$0])
     }
     let logs = gaps.filter { $0.kind == .log }.grouped { $0.log == .access }
-    return sentences + logs.flatMap { $0.grouped(by: \.nodes) }.map(sentence)
+    return [sentence(onSilences: silences)].compactMap(\.self) + sentences
+      + logs.flatMap { $0.grouped(by: \.nodes) }.map(sentence)
+  }
+
+  /// True if all logs pause together, and no other node can show whether the server ran meanwhile.
+  private func isSilenceOfOnlyServer(_ gap: Facts.Gap) -> Bool {
+    gap.kind == .lines(.absent) && gap.log == nil && facts.servers.count == 1
+  }
+
+  private func sentence(onSilences gaps: [Facts.Gap]) -> RichText? {
+    guard let longest = gaps.first else { return nil }
+    let (node, period) = (NameList(longest.nodes), clock.span(longest.period))
+    return words(
+      gaps.count == 1
+        ? WordingGap.silent(node: node, period: period)
+        : .silentOften(count: gaps.count, node: node, period: period))
   }
 
   /// The sentence on the incidents whose end is not proved, followed by those on the gaps.

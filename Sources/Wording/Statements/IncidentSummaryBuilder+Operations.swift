@@ -235,6 +235,11 @@ extension IncidentSummaryBuilder {
       draft.add(.cause, cause(say(reason), main.verdict))
       draft.add(.harm, story)
       draft.add(.harm, outcome(of: main))
+    } else if main.matches(.operationFailed, .done) {
+      // The error is an effect of whatever made the request slow.
+      draft.add(.cause, unknownCause)
+      draft.add(.harm, dated(wording.localized(main.title), at: operation.began))
+      draft.statements += statementBuilder.sentences(.detail, of: main)
     } else if main.matches(.operationFailed), operation.isRejected {
       // Its title has the request and the error.
       draft.add(.cause, cause(main) { dated($0, at: operation.began) })

@@ -208,10 +208,28 @@ struct IncidentSummaryBuilder: WordingClient {
   }
 
   private func emptyService() -> Draft? {
-    guard var draft = emptyIssues.last.map(issue) else { return nil }
+    guard var draft = emptyIssues.last.map(issue) else { return incident.mainFinding.map(emptied) }
     draft.title = sayOfServices(emptyIssues.map(\.subject), WordingSummary.emptyTitle)
     draft.covers += ids(of: \.isEmptyService)
     if incident.hasInheritedOffline { draft.add(.cause, cause(say(.stayedOffline), .proved)) }
+    return draft
+  }
+
+  /// Gives each service its own period, since they may be far apart.
+  private func emptied(_ main: Facts.Finding) -> Draft {
+    let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
+    let others = alike.filter { $0.subject != main.subject }.grouped(by: \.subject)
+    var draft = finding(main, among: alike.filter { $0.subject == main.subject })
+    guard !others.isEmpty else { return draft }
+    draft.title = sayOfServices(alike.map(\.subject), WordingSummary.emptied)
+    draft.covers = alike.map(\.id)
+    let told = Wording.maxNames - 1
+    for own in others.prefix(told) {
+      let isOver = !own.contains(where: \.isOngoing)
+      draft.add(
+        .state, wording.dated(wording.localized(own[0].title), own.wholeInterval, isOver: isOver))
+    }
+    draft.add(.state, sameFor(others.dropFirst(told).map { $0[0].subject }, besides: main.subject))
     return draft
   }
 
@@ -230,7 +248,10 @@ struct IncidentSummaryBuilder: WordingClient {
   }
 
   private func finding(_ main: Facts.Finding) -> Draft {
-    let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
+    finding(main, among: incident.findings.borrowed.filter { $0.kind == main.kind })
+  }
+
+  private func finding(_ main: Facts.Finding, among alike: [Facts.Finding]) -> Draft {
     var draft = Draft(title: wording.localized(main.title), covers: alike.map(\.id))
     draft.statements = opening(of: main, among: alike)
     let text = statementBuilder.sentences(.detail, of: main)

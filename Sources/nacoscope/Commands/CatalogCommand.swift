@@ -144,9 +144,11 @@ extension CatalogEntry {
       row(RuleListingWords.set, "\(constant.name) = \(constant.value)")
     }
     if !pattern.level.isEmpty { row(RuleListingWords.level, pattern.level) }
-    row(
-      RuleListingWords.source,
-      pattern.sourceClass + language.pick(RuleListingWords.versions) + "\(pattern.versions)")
+    if !pattern.sourceClass.isEmpty {
+      row(
+        RuleListingWords.source,
+        pattern.sourceClass + language.pick(RuleListingWords.versions) + "\(pattern.versions)")
+    }
     if !pattern.basis.isEmpty { row(RuleListingWords.basis, pattern.basis) }
     for id in pattern.aliases { row(RuleListingWords.alias, id) }
     for id in pattern.before { row(RuleListingWords.before, id) }

@@ -85,7 +85,7 @@ enum CompletionNames {
     case .rulesAndKinds: return words(engine.rules + engine.kinds)
     case .patterns:
       var options = options
-      options.patternDirectories = values(of: "--patterns", in: typed)
+      options.patternPaths = values(of: "--patterns", in: typed)
       // Errors in pattern files are reported when a command uses them.
       return words((try? engine.patterns(options)) ?? [])
     case .limits:

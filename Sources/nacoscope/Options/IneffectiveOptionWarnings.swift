@@ -64,9 +64,9 @@ enum IneffectiveOptionWarnings {
     if options.verbosity == .verbose, options.sources.isEmpty {
       say("-v", IneffectiveWords.noDetails(command: command))
     }
-    for directory in options.patternDirectories {
+    for directory in options.patternPaths {
       // An unreadable directory is rejected when the patterns are loaded.
-      guard let files = try? PatternLoading.texts(in: directory), files.isEmpty else { continue }
+      guard let files = try? PatternLoading.texts(at: directory), files.isEmpty else { continue }
       say("--patterns \(directory)", IneffectiveWords.noPatternFiles)
     }
     return remarks

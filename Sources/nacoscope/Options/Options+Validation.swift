@@ -25,7 +25,7 @@ extension Options {
     try readRules(parsed, rules)
     try readVerbosity(parsed, processEnvironment)
     log = try Options.log(parsed.text("log"))
-    patternDirectories = parsed.all("patterns")
+    patternPaths = parsed.all("patterns")
     knownFile = parsed.text("known")
     layoutFile = parsed.text("layout")
     root = parsed.text("root")

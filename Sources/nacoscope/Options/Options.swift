@@ -93,7 +93,7 @@ struct Options {
   var cluster: ClusterFile?
   /// The path of the `--known` file, which lists known issues.
   var knownFile: String?
-  var patternDirectories: [String] = []
+  var patternPaths: [String] = []
   var stateDirectory: String?
   /// Whether `follow` suppresses the findings that are already in the logs at startup.
   var followsFromNow = false

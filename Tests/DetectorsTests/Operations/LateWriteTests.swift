@@ -25,7 +25,7 @@ struct LateWriteTests {
     #expect(verdicts.operationResults[0].deliveries.map(\.state) == [.applied, .applied, .applied])
     let finding = try #require(verdicts.findings(.operationFailed).first)
     #expect(finding.grade == "warning proved 5xx-done")
-    #expect((58_000...61_000).contains(finding.measured[.delayMs] ?? 0))
+    #expect((63_000...66_000).contains(finding.measured[.delayMs] ?? 0))
     #expect(verdicts.findings.map(\.rule) == [.operationFailed])
     #expect(
       UnresolvedIssues.of(

@@ -91,7 +91,7 @@ struct PatternFileTests {
         "source:", "    source: {class: C}",
         "t.yml:9:13: 't.connect': the key 'versions' is missing"
       ),
-      ("says:", "    says: {en: x}", "t.yml:4:11: 't.connect': the key 'zh' is missing"),
+      ("says:", "    says: {}", "t.yml:4:11: 't.connect': the key 'en' is missing"),
       (
         "fields:", "        fields: {cleint: x}",
         "t.yml:12:18: 't.connect': unknown field 'cleint'; did you mean 'client'?"

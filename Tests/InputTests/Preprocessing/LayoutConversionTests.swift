@@ -239,10 +239,18 @@ struct LayoutConversionTests {
     #expect(LayoutConversionTests.rewritten(line, format) == expected, "\(pattern)")
   }
 
+  @Test(
+    "an unknown conversion word matches any text",
+    arguments: ["%tid", "%traceId{short}", "%-20sw_ctx"])
+  func unknownWord(_ word: String) throws {
+    let format = try Self.logback("%d [\(word)] %level %msg%n")
+    #expect(
+      LayoutConversionTests.rewritten("2026-05-06 11:00:40,330 [TID:N/A] WARN it is late", format)
+        == "2026-05-06 11:00:40,330 WARN it is late")
+  }
+
   static let wrong: [(String, LayoutPatternError)] = [
-    ("%d %levle %m", .init(LayoutWords.unknownWord("levle", nearest: "level"), byte: 3)),
-    ("%d %treads %m", .init(LayoutWords.unknownWord("treads", nearest: "thread"), byte: 3)),
-    ("%d %q %m", .init(LayoutWords.unknownWord("q", nearest: "C"), byte: 3)),
+    ("%d %levle %m", .init(LayoutWords.misspeltLevel(word: "levle"), byte: 3)),
     ("%d % %m", .init(LayoutWords.noWord, byte: 3)),
     ("%d{yyyy", .init(LayoutWords.unclosed(sign: "{"), byte: 2)),
     ("%d %-5(%p %m", .init(LayoutWords.unclosed(sign: "("), byte: 6)),
@@ -281,8 +289,7 @@ struct LayoutConversionTests {
       ("%h %t %s", .init(LayoutWords.missing(word: "%r"), byte: 8)),
       ("%h \"%r\" %s", .init(LayoutWords.noStamp, byte: 0)),
       ("%{yyyy-MM-dd HH:mm:ss}t %r %s", .init(LayoutWords.noZone, byte: 0)),
-      ("%t %R %s", .init(LayoutWords.unknownWord("R", nearest: "r"), byte: 3)),
-      ("%t %{x}y %r %s", .init(LayoutWords.unknownWord("{x}y", nearest: nil), byte: 3)),
+      ("%t %R %s", .init(LayoutWords.missing(word: "%r"), byte: 8)),
       ("%t %r %s %{x", .init(LayoutWords.unclosed(sign: "{"), byte: 10)),
     ] {
       #expect(throws: expected, "\(pattern)") { _ = try LineFormat(access: pattern) }

@@ -59,7 +59,7 @@ struct LayoutFileTests {
       ),
       (
         "layouts:\n  - files: a\n    pattern: '%d %lvel %m'\n",
-        "l.yml:3:14: unknown conversion word '%lvel'; did you mean '%level'? (at byte 4 of the pattern)"
+        "l.yml:3:14: unknown conversion word '%lvel'; write '%level' for the level (at byte 4 of the pattern)"
       ),
       (
         "layouts:\n  - files: a\n    access: common\n    zone: Asia/Shangai\n",

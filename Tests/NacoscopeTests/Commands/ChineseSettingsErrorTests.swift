@@ -19,7 +19,7 @@ struct ChineseSettingsErrorTests {
       (["--layout"], "layouts: x\n", "1:10: 应为列表，实际是文本"),
       (
         ["--layout"], "layouts:\n  - files: a\n    pattern: '%d %lvel %m'\n",
-        "3:14: 未知的转换符 '%lvel'；是否想写 '%level'？（模式的第 4 个字节）"
+        "3:14: 未知的转换符 '%lvel'；级别请写作 '%level'（模式的第 4 个字节）"
       ),
       (["follow", "--alert"], "preset: slack\n", "1:1: 缺少键 'address'"),
       (

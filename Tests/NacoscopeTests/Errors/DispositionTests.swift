@@ -113,6 +113,10 @@ struct DispositionTests {
         server([(1_001, Server.stop)]), application(repeated(disconnected, 1_005...1_100)))
     case "ordinary-start": return application([(4, cache)])
     case "no-override-rules": return application([(500, emptyList), (500, notified("provider"))])
+    case "own-record":
+      let lease =
+        "ERROR [notify-retry] target:10.0.0.2:8848 dataId:nacos.ai.lease group:nacos_internal ts:1714536000000"
+      return server(repeated(lease, 700...990), in: "config-server")
     case "below-threshold": return server([(500, forward)], in: "naming-server")
     case "push-retried":
       let service =
@@ -131,7 +135,7 @@ struct DispositionTests {
       return server(pushes, in: "naming-push").merging(server(checks, in: "remote-digest")) { $1 }
     case "pushes-ended":
       let failures: Lines = repeated(pushFailure, 940...980, every: 6)
-      let timeouts = repeated(pushTimeout, 940...980, every: 6)
+      let timeouts = repeated(pushTimeout, 943...980, every: 6)
       let exit =
         "INFO Client connection 1714536000000_10.0.0.5_50000 disconnect, remove instances and subscribers"
       return server(failures + timeouts, in: "naming-push")

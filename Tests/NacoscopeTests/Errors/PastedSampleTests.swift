@@ -12,7 +12,7 @@ struct PastedSampleTests {
     .protocolDistro, .remotePush,
   ]
   private static let definitions =
-    (try? PatternLoading.load(directories: [], detail: .explaining))?.plan.patterns.definitions
+    (try? PatternLoading.load(paths: [], detail: .explaining))?.plan.patterns.definitions
     ?? []
   private static let patterns = definitions.filter {
     $0.logs.contains(where: logs.contains)

@@ -372,6 +372,29 @@ struct ScopeTests {
     }
   }
 
+  @Test(
+    "unknown messages of a new release count only as errors, or in a log about the registry",
+    arguments: [
+      ("nacos-persistence.log", "INFO", false), ("nacos-persistence.log", "WARN", false),
+      ("nacos-persistence.log", "ERROR", true), ("protocol-distro.log", "INFO", true),
+    ])
+  func newMessages(_ file: String, _ level: String, _ isIncomplete: Bool) throws {
+    try Fixture("delete-had-no-effect").withCopy { copy in
+      let log = try #require(
+        Fixture.logs(in: copy).first { $0.lastPathComponent == "naming-server.log" })
+      let stamp = try String(contentsOf: log, encoding: .utf8).prefix(23)
+      let lines = "abcdefghijklmnopqrst".map {
+        "\(stamp) \(level) [ShardPlanner] Planned shard \($0)\n"
+      }
+      try Data(lines.joined().utf8).write(
+        to: log.deletingLastPathComponent().appendingPathComponent(file))
+      let answer = try ToolRunner.run(["--brief", copy.path])
+      #expect((answer.status == 2) == isIncomplete, "\(answer)")
+      #expect(answer.err.contains("release of Nacos") == isIncomplete, "\(answer)")
+      #expect(!answer.err.contains("--layout"))
+    }
+  }
+
   @Test("mostly unrecognised logs get no all-clear")
   func notUnderstood() throws {
     try ScratchDirectory.with { folder in

@@ -10,7 +10,7 @@ struct ManualTests {
   /// The pages whose commands run against example files.
   private static let runnable = [
     "README", "docs/symptoms", "docs/collecting", "docs/answer", "docs/following", "docs/reports",
-    "docs/status", "docs/many-clusters", "docs/events", "docs/contributing/tasks",
+    "docs/custom", "docs/status", "docs/many-clusters", "docs/events", "docs/contributing/tasks",
   ].map { "\($0).md" }
 
   private static func text(_ page: String) throws -> String {
@@ -56,8 +56,10 @@ struct ManualTests {
       for name in ["before.json", "after.json", "reports/shop.json"] {
         try files.copyItem(at: report, to: place.appendingPathComponent(name))
       }
-      try ManualTests.blocks("yaml", of: "docs/collecting.md").first?.write(
-        to: place.appendingPathComponent("layouts.yml"), atomically: true, encoding: .utf8)
+      let examples = try ManualTests.blocks("yaml", of: "docs/custom.md")
+      for (name, text) in zip(["layouts.yml", "patterns.yml"], examples) {
+        try text.write(to: place.appendingPathComponent(name), atomically: true, encoding: .utf8)
+      }
       let archive = "exec tar cz -C '\(place.path)/incident/node1/' ."
       let logs = "'\(place.path)/incident/node1'/*.log"
       let programs = [

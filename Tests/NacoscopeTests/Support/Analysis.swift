@@ -26,7 +26,7 @@ struct Analysis {
 
   /// The shipped patterns, loaded once.
   static let patterns: ExtractionPlan = {
-    do { return try PatternLoading.load(directories: []).plan } catch { fatalError("\(error)") }
+    do { return try PatternLoading.load(paths: []).plan } catch { fatalError("\(error)") }
   }()
 
   /// The report on directories or files, each `[NODE=]PATH`.

@@ -21,6 +21,7 @@ _FAILURES = {
     "name-lookup": "UnknownHostException|Unable to resolve|Failed to resolve",
     "clients-cut": "Out dated connection|disconnect",
     "member-list": "serverlist|not in conf",
+    "identity": "identity not matched|[Ii]nvalid server identity|403",
     "old-mode": "upgrade check result false",
 } | dict.fromkeys(
     ("cut", "split", "link", "all-links", "one-way", "lossy", "slow-link", "repeated-cuts", "sync-port"), _REQUEST

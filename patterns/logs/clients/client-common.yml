@@ -12,6 +12,7 @@ patterns:
   - id: client-common.servers
     says: {en: 'the list of servers is read', zh: '读取服务端列表'}
     level: INFO
+    log: [client, nacos]
     match: '^(?:address server url = .*|\[[^\]]*+\] \[update-serverlist\] serverlist updated to .*|serverName = [^,]*+,  address server url = .*|\[[^\]]*+\] \[update-serverList\] serverList updated to .*|Load and match ServerListProvider .*|Will use .* as ServerListProvider)$'
     source: {class: 'EndpointServerListProvider, ServerListManager, AbstractServerListManager', versions: 'all'}
     samples:
@@ -39,6 +40,7 @@ patterns:
   - id: client-common.login
     says: {en: 'the client logs in or reads its credentials', zh: '客户端登录或读取凭证'}
     level: INFO
+    log: [client, nacos]
     match: '^(?:\[[^\]]*+\] [^\s]*+ is freed|\[NacosClientAuthServiceImpl\] ACCESS_TOKEN is empty from response|\[[^\]]*+\] [^\s]*+ is stopped|\[[^\]]*+\] Defined credential file: -Dspas\.identity=.*|.* No credential found|\[[^\]]*+\] Load credential file .*)$'
     source: {class: 'CredentialService, HttpLoginProcessor, CredentialWatcher', versions: 'all'}
     samples:

@@ -246,3 +246,10 @@ patterns:
     source: {class: 'UpgradeStates', versions: '2.0.2–2.1.2'}
     samples:
       - line: 'Failed to write /home/nacos/data to disk'
+  - id: naming-event.check-skipped
+    says: {en: 'a starting node does not check a persistent instance yet', zh: '节点仍在启动，暂不检查持久实例'}
+    level: INFO
+    match: '^(?:\[HEALTH-CHECK\] skip task \S+ because snapshots are not ready, .*)$'
+    source: {class: 'HealthCheckEnableInterceptor', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: '[HEALTH-CHECK] skip task 10.1.1.9:3306 because snapshots are not ready, persistentClientSnapshotLoaded=true, serviceMetadataSnapshotLoaded=false, applicationStarted=false'

@@ -41,8 +41,8 @@ patterns:
       about: name
       unless: [starting, disturbed]
       title: {en: '{node} cannot push lists to {name}', zh: '{node} 无法向 {name} 推送服务列表'}
-      cause: {en: 'The client does not confirm the push in time. 1.x clients are pushed to over UDP, which firewalls and Docker often block. Until a push arrives or the client asks by itself, it uses an old list.', zh: '客户端没有及时确认推送。向 1.x 客户端推送走 UDP，常被防火墙或 Docker 挡住。在收到推送或主动查询之前，客户端使用旧的列表。'}
-      remedy: {en: 'Find out which Nacos client runs on {name}. A 1.x client has to be reachable over UDP from the servers, which an address inside Docker (172.17.x.x) is not: let UDP through, or upgrade the client to 2.x. Until then it asks every few seconds by itself. With a 2.x client, check whether the application is paused (garbage collection, CPU) or has lost its connection.', zh: '先确认 {name} 上的 Nacos 客户端版本。1.x 客户端要求服务端能通过 UDP 访问它，而 Docker 内部地址（172.17.x.x）做不到：请放行 UDP，或把客户端升级到 2.x；在此之前它每隔几秒会主动查询。若是 2.x 客户端，检查应用是否停顿（GC、CPU）或连接已断开。'}
+      cause: {en: 'Its connection ended or gave no answer. Until a push arrives or the client asks by itself, it uses an old list.', zh: '连接已断开或没有应答。在收到推送或主动查询之前，客户端使用旧的列表。'}
+      remedy: {en: 'Check whether the application on {name} still runs, is paused (garbage collection, CPU) or has lost its connection.', zh: '检查 {name} 上的应用是否仍在运行、是否停顿（GC、CPU）或连接已断开。'}
     source: {class: 'PushExecuteTask', versions: '>=2.0.0'}
     samples:
       - line: '[PUSH-FAIL] 5003ms, Service{namespace=''public'', group=''DEFAULT_GROUP'', name=''order-svc'', ephemeral=true, revision=4}, reason=Timeout After 5000 milliseconds, requestId=17, connectionId=1695112233445_10.1.1.9_50111, target=10.1.1.9'
@@ -163,7 +163,7 @@ patterns:
       - line: '[fuzzy watch] init notify all batch finish ,clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-*,start notify init finish task'
       - line: '[fuzzy watch] init notify finish push success  ,clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-*,total cost time=12ms'
       - line: '[fuzzy watch] init notify push success  ,clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-* ,currentBatch=12,totalBatch=12'
-      - line: '[fuzzy watch] sync notify task success, pattern public>>DEFAULT_GROUP>>order-*, syncType=Nacos:Naming:v2:ClientData,clientId=1695112233445_10.1.1.5_54321,current batch size public@@DEFAULT_GROUP@@order-svc,currentBatch=12,totalBatch={}'
+      - line: '[fuzzy watch] sync notify task success, pattern public>>DEFAULT_GROUP>>order-*, syncType=Nacos:Naming:v2:ClientData,clientId=1695112233445_10.1.1.5_54321,current batch size 12,currentBatch=12,totalBatch={}'
       - line: '[fuzzy watch] init notify all batch finish, clientId=1695112233445_10.1.1.5_54321, pattern=public>>DEFAULT_GROUP>>order-*, start notify init finish task'
       - line: '[fuzzy watch] init notify finish push success, clientId=1695112233445_10.1.1.5_54321, pattern=public>>DEFAULT_GROUP>>order-*, total cost time=12ms'
       - line: '[fuzzy watch] init notify push success, clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-*, currentBatch=1, totalBatch=2'

@@ -864,8 +864,8 @@ patterns:
       remedy: {en: 'Let clients watch narrower patterns, or raise {setting:naming.fuzzy.watch.max.pattern.match.service.count} (500) or nacos.naming.fuzzy.watch.max.pattern.count (20) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 {setting:naming.fuzzy.watch.max.pattern.match.service.count}（默认 500）或 nacos.naming.fuzzy.watch.max.pattern.count（默认 20）。'}
     source: {class: 'NamingFuzzyWatchContextService', versions: '>=3.0.0'}
     samples:
-      - line: 'FUZZY_WATCH: fuzzy watch pattern count is over limit ,pattern public>>DEFAULT_GROUP>>order-* init fail,current count is public@@DEFAULT_GROUP@@order-svc'
-      - line: '[fuzzy-watch] pattern matched service count is over limit , current service will be ignore for pattern public>>DEFAULT_GROUP>>order-* ,current count is public@@DEFAULT_GROUP@@order-svc'
+      - line: 'FUZZY_WATCH: fuzzy watch pattern count is over limit ,pattern public>>DEFAULT_GROUP>>order-* init fail,current count is 12'
+      - line: '[fuzzy-watch] pattern matched service count is over limit , current service will be ignore for pattern public>>DEFAULT_GROUP>>order-* ,current count is 12'
       - line: '[fuzzy-watch] pattern matched service count is over limit , other services will stop notify for pattern public>>DEFAULT_GROUP>>order-* ,current count is 12'
       - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched service count reach to up limit ,makeup group keys skip.'
       - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched serviceKey count is reach to upper limit 12, fuzzy watch notify may be suppressed '
@@ -880,7 +880,7 @@ patterns:
       remedy: {en: 'Let clients watch narrower patterns, or raise {setting:naming.fuzzy.watch.max.pattern.match.service.count} (500) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 {setting:naming.fuzzy.watch.max.pattern.match.service.count}（默认 500）。'}
     source: {class: 'NamingFuzzyWatchContextService', versions: '>=3.0.0'}
     samples:
-      - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched serviceKey count has reached to 80% of the upper limit public@@DEFAULT_GROUP@@order-svc ,it may has a risk of notify suppressed in the near further'
+      - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched serviceKey count has reached to 80% of the upper limit 12 ,it may has a risk of notify suppressed in the near further'
   - id: naming-server.fuzzy-watch-detail
     says: {en: 'book-keeping of watched patterns', zh: '模糊订阅的内部记录'}
     level: INFO
@@ -889,11 +889,11 @@ patterns:
     samples:
       - line: 'FUZZY_WATCH:serviceKey public@@DEFAULT_GROUP@@order-svc   has 10.1.1.9:51234 clients  fuzzy watched'
       - line: 'FUZZY_WATCH: pattern public>>DEFAULT_GROUP>>order-* match 12 services, overMatchCount=12,cost 12ms'
-      - line: '[fuzzy-watch]  pattern public>>DEFAULT_GROUP>>order-* matched service keys count changed to public@@DEFAULT_GROUP@@order-svc'
+      - line: '[fuzzy-watch]  pattern public>>DEFAULT_GROUP>>order-* matched service keys count changed to 12'
       - line: '[fuzzy-watch] no client watched pattern public>>DEFAULT_GROUP>>order-*,remove watchedClients context'
       - line: '[fuzzy-watch] no watchedClients context for pattern public>>DEFAULT_GROUP>>order-*,remove matchedGroupKeys context'
       - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* makeup service key public@@DEFAULT_GROUP@@order-svc'
-      - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched service keys count changed to public@@DEFAULT_GROUP@@order-svc'
+      - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched service keys count changed to 12'
   - id: naming-server.health-check-switch
     says: {en: 'whether active health checks are on', zh: '主动健康检查是否启用'}
     level: INFO

@@ -159,6 +159,39 @@ patterns:
       - line: 'Invalid parameters for getMcpServerByName: namespaceId=public, name=naming'
       - line: 'shutting down sync task schedule executor failed'
       - line: 'Cache is disabled, manual sync ignored'
+  - id: nacos-core.ai-tasks
+    says: {en: 'a background task of the AI registry starts, ends, or is left to another node', zh: 'AI 注册中心的后台任务开始、结束，或由其他节点执行'}
+    level: INFO
+    match: '^(?:AI resource index (?:backfill completed: |reconciliation lease was taken ).*|Skip AI resource index backfill .*|Historical A2A reconciliation is inactive .*|MCP (?:lifecycle reconciliation completed: |management authority is ).*|Persisted permanent MCP \w+ marker|Stopping legacy MCP cache .*|Took over expired MCP .*|No legacy prompt data found .*|Registered AiResourceStorage: .*|Using (?:AI resource vector index provider|PromptLegacyDataReader): .*|Loaded pipeline plugin: .*|Copilot config(?: storage initialized .*|uration refreshed))$'
+    source: {class: 'the AI module', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: 'AI resource index backfill completed: scanned=0, rebuilt=0, skipped=0, failed=0'
+      - line: 'AI resource index reconciliation lease was taken by another node'
+      - line: 'Skip AI resource index backfill because another node is processing it'
+      - line: 'Historical A2A reconciliation is inactive in state null'
+      - line: 'MCP lifecycle reconciliation completed: generation=1, namespaces=1, manifests=0, changed=0, orphaned=0, failed=0, zeroDifference=true'
+      - line: 'MCP management authority is LIFECYCLE_MANAGED'
+      - line: 'Persisted permanent MCP LIFECYCLE_MANAGED marker'
+      - line: 'Stopping legacy MCP cache synchronization after lifecycle managed cutover'
+      - line: 'Took over expired MCP lifecycle reconciliation lease'
+      - line: 'No legacy prompt data found by reader ''nacos'', skip migration'
+      - line: 'Registered AiResourceStorage: nacos_config'
+      - line: 'Using AI resource vector index provider: postgresql'
+      - line: 'Using PromptLegacyDataReader: nacos'
+      - line: 'Loaded pipeline plugin: skill-scanner'
+      - line: 'Copilot config storage initialized with default serverAddr: 127.0.0.1:8848, contextPath: /nacos'
+      - line: 'Copilot configuration refreshed'
+  - id: nacos-core.ai-optional
+    says: {en: 'an optional part of the AI registry is not installed, or a node continues the task of another; normal', zh: 'AI 注册中心的可选组件未安装，或本节点接手了其他节点的任务，属正常'}
+    level: WARN
+    match: '^(?:Built-in \w+ archive .* not found, skip bootstrap|Took over expired AI .* lease|\[Skill\w+Pipeline\] .{0,40}未安装.*|Use unknown config change pointcut due to unknown source type: null, .*)$'
+    harmless: true
+    source: {class: 'the AI module, ConfigChangeAspect', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: 'Built-in skill archive `file [/home/nacos/data/skills-data.zip]` not found, skip bootstrap'
+      - line: 'Took over expired AI resource index reconciliation lease'
+      - line: '[SkillScannerPipeline] skill-scanner 未安装，插件将拒绝发布。'
+      - line: 'Use unknown config change pointcut due to unknown source type: null, requestProtocol: null, requestTarget: null'
   - id: nacos-core.lock
     says: {en: 'distributed locks (3.x)', zh: '分布式锁（3.x）'}
     level: INFO
@@ -205,6 +238,45 @@ patterns:
       - line: '[EncryptionHandler] [decryptHandler] No encryption program with the corresponding name found'
       - line: '[customEnvironmentPluginService] Load customEnvironmentPluginService(com.alibaba.nacos.core.Handler) customEnvironmentPluginName(null/empty) fail. Please Add customEnvironmentPluginName to resolve.'
       - line: '[ConfigChangePluginManager] Load com.alibaba.nacos.core.Handler(com.alibaba.nacos.core.Handler) ConfigChangeServiceName(null/empty) fail. Please Add the Plugin Service ConfigChangeServiceName to resolve.'
+  - id: nacos-core.plugin-manager
+    says: {en: 'the plugins and optional parts of a server are set up', zh: '服务端的插件和可选组件初始化'}
+    level: INFO
+    match: '^(?:\[(?:PluginManager|DelegatingPluginStateSynchronizer|FilePluginStatePersistenceImpl|PluginConfigStorageRegistry|PluginStateConsensusService|PreContextPluginInitializer|RaftPluginStateSynchronizer|RuntimePersistedPluginConfigSourceResolver)\] .*|\[VisibilityPluginManager\] Loaded .*|\[json-adapter\] effective .*|\[PluginStateSnapshotOperation\] Snapshot loaded: .*|Nacos DNS server (?:is disabled|stopped)\.|Epoll available during static init .*|Peer \S+ is connected\.)$'
+    source: {class: 'PluginManager and its parts', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: '[json-adapter] effective Jackson adapter: Jackson 3 (adapter: jackson3)'
+      - line: '[PluginManager] Discovered 3 auth plugins'
+      - line: '[DelegatingPluginStateSynchronizer] Started synchronizer: raft'
+      - line: '[FilePluginStatePersistenceImpl] Created plugin data directory: /home/nacos/data/plugin'
+      - line: '[PluginConfigStorageRegistry] Selected plugin config storage: local-file'
+      - line: '[PluginStateConsensusService] Registered plugin_state CP group.'
+      - line: '[PreContextPluginInitializer] Initialized 0 plugins'
+      - line: '[RaftPluginStateSynchronizer] Initialized with isolated consensus lifecycle'
+      - line: '[RuntimePersistedPluginConfigSourceResolver] Initialized storage: local-file'
+      - line: '[VisibilityPluginManager] Loaded VisibilityService(nacos) successfully.'
+      - line: '[PluginStateSnapshotOperation] Snapshot loaded: 0 states, 0 configs'
+      - line: 'Nacos DNS server is disabled.'
+      - line: 'Nacos DNS server stopped.'
+      - line: 'Epoll available during static init of TcpMetrics:true'
+      - line: 'Peer 10.0.0.2:7848 is connected.'
+  - id: nacos-core.registered-twice
+    says: {en: 'a plugin or a metric exists twice, or is set up in an older way; normal', zh: '插件或指标重复注册，或使用旧的初始化方式，属正常'}
+    level: WARN
+    match: '^(?:\[PluginRegistry\] Ignore duplicate plugin, .*|\[VisibilityPluginManager\] .* uses deprecated init.*|This Gauge has been already registered .*)$'
+    harmless: true
+    source: {class: 'PluginRegistry, VisibilityPluginManager, Micrometer', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: '[PluginRegistry] Ignore duplicate plugin, type=datasource-dialect, name=mysql'
+      - line: '[VisibilityPluginManager] VisibilityService(nacos) uses deprecated init(Properties) configuration.'
+      - line: 'This Gauge has been already registered (MeterId{name=''application.started.time''}), the registration will be ignored.'
+  - id: nacos-core.no-endpoint
+    says: {en: 'a request asked for a path that the server does not have', zh: '请求的路径在服务端不存在', errors: true}
+    level: WARN
+    match: '^(?:No (?:endpoint|mapping for) [A-Z]+ /.*)$'
+    source: {class: 'Spring MVC', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: 'No endpoint GET /nacos/v2/ns/instance/list.'
+      - line: 'No mapping for GET /nacos/v2/ns/instance/list'
   - id: nacos-core.namespace-check
     says: {en: 'a request names a namespace that does not exist, or that could not be looked up', zh: '请求的命名空间不存在或无法查询'}
     level: WARN

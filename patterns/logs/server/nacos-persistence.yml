@@ -223,6 +223,22 @@ patterns:
       - line: 'check master db.'
       - line: 'check db health.'
       - line: 'use StandaloneDatabaseOperateImpl'
+  - id: nacos-persistence.older-settings
+    says: {en: 'a database setting has its older name, which still works', zh: '数据库配置使用了旧名称，仍然有效'}
+    level: WARN
+    match: '^(?:\[DatasourceConfigResolver\] Legacy datasource configuration .*|\[DatasourceDialectPluginTypePolicy\] .* is read from legacy property .*)$'
+    harmless: true
+    source: {class: 'DatasourceConfigResolver, DatasourceDialectPluginTypePolicy', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: '[DatasourceConfigResolver] Legacy datasource configuration ''db.num'' is configured; prefer ''nacos.plugin.datasource.db.*''.'
+      - line: '[DatasourceDialectPluginTypePolicy] Datasource dialect selection ''mysql'' is read from legacy property ''spring.sql.init.platform''.'
+  - id: nacos-persistence.driver
+    says: {en: 'the database driver is chosen', zh: '选择数据库驱动'}
+    level: INFO
+    match: '^(?:\[ExternalDataSourceProperties\] Use default driver .*)$'
+    source: {class: 'ExternalDataSourceProperties', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: '[ExternalDataSourceProperties] Use default driver class name `com.mysql.cj.jdbc.Driver` provided by DatabaseDialect `mysql`'
   - id: nacos-persistence.setup-failed
     says: {en: 'the database is opened, checked or failed', zh: '数据库的打开、检查或失败', errors: true}
     log: [nacos-persistence, config]

@@ -353,6 +353,7 @@ patterns:
     reason: '^.*(?:"status":404.{0,300}"path":"/|No (?:endpoint|mapping for) GET /|No static resource )(?:nacos/)?actuator/(?<name>health|info|metrics|prometheus)(?![\w-])'
     trouble:
       severity: warning
+      topics: [request]
       title: {en: 'the endpoint actuator/{name} is not switched on', zh: '未开启 actuator/{name} 端点'}
       cause: {en: 'Only the endpoints that are listed there answer. Nacos 3.0.0 and 3.2.1 have no metrics at all, because of a bug.', zh: '只有列出的端点才会响应。Nacos 3.0.0 和 3.2.1 因缺陷没有指标接口。'}
       remedy: {en: 'Add {name} to management.endpoints.web.exposure.include and restart. For Nacos that is in conf/application.properties (containers: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE){if >=3 <3.2.2}; upgrade 3.0.0 and 3.2.1{/}. An application also needs spring-boot-starter-actuator, and micrometer-registry-prometheus for metrics.', zh: '把 {name} 加入 management.endpoints.web.exposure.include 并重启。Nacos 在 conf/application.properties 中设置（容器用 MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE）{if >=3 <3.2.2}；3.0.0 和 3.2.1 请升级{/}。应用还需要 spring-boot-starter-actuator，采集指标另需 micrometer-registry-prometheus。'}
@@ -394,7 +395,7 @@ patterns:
     reason: '^.*(?:"status":404.{0,300}"path":"/nacos/|No (?:endpoint|mapping for) GET /nacos/|No static resource )prometheus\b'
     trouble:
       severity: warning
-      topics: [nacos]
+      topics: [nacos, request]
       title: {en: 'the service discovery for Prometheus is not switched on in Nacos', zh: 'Nacos 未开启 Prometheus 服务发现'}
       cause: {en: '/nacos/prometheus lists instances for http_sd_configs and is off by default. The metrics of Nacos itself are at /nacos/actuator/prometheus.', zh: '/nacos/prometheus 为 http_sd_configs 提供实例列表，默认关闭。Nacos 自身的指标在 /nacos/actuator/prometheus。'}
       remedy: {en: 'Set {setting:prometheus.metrics.enabled}=true on all nodes and restart them. If it is set, check its spelling, that no # stands before it, and that the server reads this file.', zh: '在所有节点设置 {setting:prometheus.metrics.enabled}=true 并重启。若已设置，检查拼写、行首是否有 #，以及服务端读取的是否是该文件。'}
@@ -481,6 +482,7 @@ patterns:
     reason: '^.*(?:no such api: ?(?:\w{1,10}:\S{1,200})|No static resource (?:nacos/|v[123]/)|API deprecated\.|API function disabled\.)'
     trouble:
       severity: warning
+      topics: [request]
       title: {en: 'the server does not have the requested API', zh: '服务端没有所请求的接口'}
       cause: {en: 'In 3.x the console has its own port (8080) without /nacos, and old APIs are switched off or gone. Before 3.0 a changed context path has the same effect.', zh: '3.x 控制台使用独立端口 8080 且路径没有 /nacos，旧接口已关闭或移除。3.0 以前修改了上下文路径也会这样。'}
       remedy: {en: 'Point clients and tools at the server, http://nacos.example:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. {if >=3 <3.2}In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true brings old paths back.{/} {if <3}Before 3.0 leave server.servlet.contextPath at /nacos.{/}', zh: '客户端和工具应访问服务端 http://nacos.example:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。{if >=3 <3.2}3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 恢复旧接口。{/}{if <3}3.0 之前请保持 server.servlet.contextPath 为 /nacos。{/}'}
@@ -498,6 +500,7 @@ patterns:
     reason: '^.*No (?:endpoint|mapping for) [A-Z]{3,7} (?<name>/nacos/v\d/[\w/-]{1,150})'
     trouble:
       severity: warning
+      topics: [request]
       group: no-endpoint
       title: {en: 'the server has nothing at {name}', zh: '服务端没有路径 {name}'}
       cause: {en: 'The path is mistyped, belongs to another version of Nacos, or its module is switched off.', zh: '路径写错、属于其他版本的 Nacos，或对应模块未开启。'}
@@ -516,6 +519,7 @@ patterns:
     reason: '^.*"status":404.{0,300}"path":"(?<name>/(?:nacos|v[123]/(?:ns|cs|core|auth|console|admin|client))/[^"]{1,200})"'
     trouble:
       severity: warning
+      topics: [request]
       group: no-endpoint
       title: {en: 'the server has nothing at {name}', zh: '服务端没有路径 {name}'}
       cause: {en: 'The path is mistyped, belongs to another version, or its module is switched off. In 3.x 8848 serves clients and 8080 the console.', zh: '路径写错、属于其他版本，或对应模块未开启。3.x 中 8848 供客户端使用，8080 供控制台使用。'}

@@ -109,7 +109,7 @@ patterns:
       - line: 'io.grpc.StatusRuntimeException: INTERNAL: Encountered end-of-stream mid-frame'
   - id: reasons-core-remote.call-over
     says: {en: 'the server wrote to a client that had just gone', zh: '服务端向刚断开的客户端写数据'}
-    reason: '^.*IllegalStateException: (?:call already closed|call was half-closed|Stream .{2,40}, no further calls are allowed)'
+    reason: '^.*(?:IllegalStateException: |, reason=)(?:call already closed|call was half-closed|Stream .{2,40}, no further calls are allowed)'
     trouble:
       severity: info
       title: {en: 'the server wrote to a client that had just gone', zh: '服务端向刚断开的客户端写数据'}
@@ -118,6 +118,7 @@ patterns:
       see: https://github.com/alibaba/nacos/issues/13955
     source: {class: 'gRPC', versions: '>=2.0.0', basis: log}
     samples:
+      - line: '[PUSH-FAIL] 3ms, Service{namespace=''public'', group=''DEFAULT_GROUP'', name=''orders'', ephemeral=true, revision=4}, reason=call already closed, target=10.1.1.9'
       - line: 'java.lang.IllegalStateException: call already closed'
       - line: 'java.lang.IllegalStateException: Stream is already completed, no further calls are allowed'
       - line: 'java.lang.IllegalStateException: call was half-closed'

@@ -482,6 +482,20 @@ patterns:
         fields: {ms: '30000'}
       - line: 'java.util.concurrent.TimeoutException: Timeout After 5000 milliseconds, requestId=35454'
         fields: {ms: '5000'}
+  - id: reasons-core-naming.udp-push
+    says: {en: 'the push was not confirmed', zh: '推送没有得到确认'}
+    reason: '^.*\[PUSH-FAIL\] .{0,600}, reason=(?:null|Datagram send failed.{0,200}), target=(?<name>\S{1,64})'
+    trouble:
+      severity: info
+      title: {en: 'the push was not confirmed', zh: '推送没有得到确认'}
+      cause: {en: '1.x clients are pushed to over UDP, which firewalls and Docker often block.', zh: '向 1.x 客户端推送走 UDP，常被防火墙或 Docker 挡住。'}
+      remedy: {en: 'Let UDP through from the servers to {name}, or upgrade its client to 2.x. An address inside Docker (172.17.x.x) cannot be reached. Until then the client asks every few seconds by itself.', zh: '放行从服务端到 {name} 的 UDP，或把其客户端升级到 2.x。Docker 内部地址（172.17.x.x）无法访问。在此之前客户端每隔几秒会主动查询。'}
+    source: {class: 'UdpConnector, PushExecuteTask', versions: '>=2.0.0'}
+    samples:
+      - line: '[PUSH-FAIL] 20003ms, Service{namespace=''public'', group=''DEFAULT_GROUP'', name=''orders'', ephemeral=true, revision=4}, reason=null, target=10.1.1.9'
+        fields: {name: '10.1.1.9'}
+      - line: '[PUSH-FAIL] 1ms, Service{namespace=''public'', group=''DEFAULT_GROUP'', name=''orders'', ephemeral=true, revision=4}, reason=Datagram send failed, target=10.1.1.9'
+        fields: {name: '10.1.1.9'}
   - id: reasons-core-naming.push-task
     says: {en: 'a node could not notify the subscribers of a service about a change at once', zh: '节点未能立即把服务变更通知订阅者'}
     reason: '^.*Push task for service ?(?<service>[^\s]{1,300}) execute failed'

@@ -383,6 +383,7 @@ patterns:
     reason: '^.*(?:violates unique constraint \"\w{0,30}config_?info|for key ''(?:config_info\.)?uk_config_?info|重复键违反唯一约束 ?\"\w{0,30}config_?info|索引CONFIG_INFO\w{0,80}中插入重复键值|违反表\[CONFIG_INFO\w{0,30}\]唯一性约束)'
     trouble:
       severity: warning
+      unless: [internal]
       title: {en: 'the database has this configuration already and refuses to add it', zh: '数据库中已有该配置，拒绝重复新增'}
       cause: {en: 'Nacos first tries to insert a configuration, and updates it if it exists. Some datasource plugins do not recognize the duplicate key error, so an existing configuration cannot be published again. Or the unique index lacks tenant_id.', zh: 'Nacos 先新增配置，若已存在再更新。有些数据源插件无法识别该错误，导致已有配置不能再次发布；也可能是唯一索引缺少 tenant_id。'}
       remedy: {en: '{if >=2.2 <2.3}On Nacos 2.2, upgrade to 2.3.0 or later.{/} Put the datasource plugin for that version into plugins/. The unique index of config_info has to hold data_id, group_id and tenant_id. If the line appears only in the database log, it is harmless.', zh: '{if >=2.2 <2.3}若是 Nacos 2.2，请升级到 2.3.0 或更高版本。{/}把与所用版本对应的数据源插件放入 plugins/。config_info 的唯一索引应包含 data_id、group_id 和 tenant_id。若只出现在数据库自身的日志中，则无害。'}

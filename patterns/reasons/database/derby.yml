@@ -95,6 +95,7 @@ patterns:
     reason: '^.*would have caused a duplicate key value in a unique or primary key constraint.{0,120}defined on ''(?!USERS|ROLES)(?<name>\w{1,64})'''
     trouble:
       severity: warning
+      unless: [internal]
       title: {en: 'the embedded database has this row in {name} already', zh: '内嵌数据库的 {name} 表中已有该行'}
       cause: {en: 'The same configuration, user or namespace was added twice, e.g. by two clicks or an import.', zh: '同一配置、用户或命名空间被添加了两次，例如重复点击或导入。'}
       remedy: {en: 'Load the page again: it is most likely there. For an import choose "overwrite" or "skip".', zh: '刷新页面，通常数据已存在。导入时选择“覆盖”或“跳过”。'}

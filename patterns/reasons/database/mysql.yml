@@ -961,8 +961,8 @@ patterns:
         reasons.database-rights, reasons.database-key, reasons.database-zone, reasons.database-slow, reasons.host-unknown]
       until: [client-reached.database]
       title: {en: 'the database does not accept a new connection', zh: '无法与数据库建立新连接'}
-      cause: {en: 'The database is not running or not ready yet, or host or port in its address is wrong. In a container 127.0.0.1 is the container itself.', zh: '数据库未运行或尚未就绪，或地址中的主机、端口有误。容器内的 127.0.0.1 指容器自身。'}
-      remedy: {en: 'Check that the database runs at the host and port of {setting:db.url.0} (application: spring.datasource.url): nc -vz HOST PORT from {this-host} or container. "Connection refused" means that nothing listens there: start it or correct the address. A timeout means a firewall or a wrong host. Only if the port answers, look at the TLS settings (useSSL).', zh: '确认数据库运行在 {setting:db.url.0}（应用为 spring.datasource.url）所写的主机和端口上：在{this-host}或容器内执行 nc -vz 主机 端口。Connection refused 表示该端口没有监听，请启动数据库或修正地址；超时表示有防火墙或主机有误。端口能通时再检查 TLS 设置（useSSL）。'}
+      cause: {en: 'The database is not running or not ready yet, host or port in its address is wrong, or a firewall is in between. In a container 127.0.0.1 is the container itself.', zh: '数据库未运行或尚未就绪，地址中的主机、端口有误，或中间有防火墙。容器内的 127.0.0.1 指容器自身。'}
+      remedy: {en: 'Check that the database runs at the host and port of {setting:db.url.0} (application: spring.datasource.url): nc -vz HOST PORT from {this-host} or container. Only if the port answers, look at the TLS settings (useSSL).', zh: '确认数据库运行在 {setting:db.url.0}（应用为 spring.datasource.url）所写的主机和端口上：在{this-host}或容器内执行 nc -vz 主机 端口。端口能通时再检查 TLS 设置（useSSL）。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'The last packet sent successfully to the server was 0 milliseconds ago. The driver has not received any packets from the server.'

@@ -354,6 +354,7 @@ patterns:
     reason: '^.*Violation of (?:UNIQUE|PRIMARY) KEY constraint ''(?<name>[^'']{1,128})'''
     trouble:
       severity: warning
+      unless: [internal]
       title: {en: 'the database has this row already ({name})', zh: '数据库中已有该行（{name}）'}
       cause: {en: 'Somebody added it at the same moment, or upper and lower case count as the same in this database.', zh: '有人同时新增了同一行，或该数据库不区分大小写。'}
       remedy: {en: 'Load the page again and check whether it is there. For Nacos choose a collation that is case-sensitive, e.g. Chinese_PRC_CS_AS.', zh: '刷新页面确认数据是否已存在。Nacos 的库请使用区分大小写的排序规则，例如 Chinese_PRC_CS_AS。'}
@@ -701,6 +702,7 @@ patterns:
     reason: '^.*ORA-00001: .{0,80}CONFIG_?INFO'
     trouble:
       severity: warning
+      unless: [internal]
       title: {en: 'Oracle has this configuration already and refuses to add it', zh: 'Oracle 中已有该配置，拒绝重复新增'}
       cause: {en: 'Oracle stores an empty text as NULL. Nacos looks for a row with an empty tenant_id, does not find it, and adds it again. 3.x writes such a copy of each configuration in the namespace public, for 2.x.', zh: 'Oracle 把空字符串存为 NULL。Nacos 按空的 tenant_id 查找记录，查不到便再次新增。3.x 为兼容 2.x，会给 public 命名空间的每条配置写入这样一份副本。'}
       remedy: {en: 'If only the namespace public fails: on 3.x set {setting:config.namespace.compatible.mode}=false on all nodes and restart them, provided that none runs 2.x and you will not go back to it; on 2.x use a namespace with an id. If other namespaces fail too, put the Oracle plugin for exactly this version into plugins/, and check that the unique index of config_info holds data_id, group_id and tenant_id.', zh: '若只有 public 命名空间出错：3.x {if cluster}在所有节点{/}设置 {setting:config.namespace.compatible.mode}=false 并重启（前提是没有 2.x 节点，也不再回退到 2.x）；2.x 请改用带 ID 的命名空间。若其他命名空间也出错，把与当前版本一致的 Oracle 插件放入 plugins/，并确认 config_info 的唯一索引包含 data_id、group_id 和 tenant_id。'}

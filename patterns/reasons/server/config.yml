@@ -144,7 +144,7 @@ patterns:
       cause: {en: 'It is down, starts up, or does not answer on its gRPC port (9849). Clients that are connected to it still get the old text.', zh: '该节点不可用、正在启动，或其 gRPC 端口（9849）没有响应。连接到它的客户端仍会读到旧配置。'}
       remedy: {en: 'A standalone server notifies itself: if its machine got a new address, restart it. {if cluster}In a cluster Nacos tries again.{/} If this continues: nc -vz {peer}, the same with the port + 1001{if cluster}, and check that node{/}. Afterwards publish the configuration once more.', zh: '单机模式下它通知的是自己：若机器地址已变，请重启。{if cluster}集群中 Nacos 会重试；{/}若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次{if cluster}，并检查该节点{/}。之后重新发布该配置。'}
       in-cluster: {en: 'In a cluster Nacos tries again. If this continues: nc -vz {peer}, the same with the port + 1001, and check that node. Afterwards publish the configuration once more.', zh: '集群中 Nacos 会重试；若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次，并检查该节点。之后重新发布该配置。'}
-      unless: [starting, disturbed]
+      unless: [starting, disturbed, internal]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '[notify-error] target:10.0.0.2:8848 dataId:app.yaml group:DEFAULT_GROUP ts:1700000000000 code:500'

@@ -204,7 +204,11 @@ package final class ServiceReplay {
   private func add(_ observation: ServiceObservation, _ names: SymbolTable) {
     confirmStale(before: observation.at, names)
     let client = observation.client
-    if let gone = state.removed[client], observation.at - gone.at < Self.betweenListsMs {
+    // Without an earlier line or list, only these two lines show what became of the client.
+    let hasList = state.delivered >= -1
+    if let gone = state.removed[client], observation.at - gone.at < Self.betweenListsMs,
+      hasList || gone.shown != .unknown
+    {
       // Removed and added within half a second: never visible.
       state.removed[client] = nil
       state.clients[client] = gone.shown

@@ -282,7 +282,8 @@ final class ListSizeEvidence {
     let unknownCount = max(0, Int(hiddenBefore) - known.count)
     // A client whose host is known cannot be a stand-in at another one, unless a proxy was not recognised.
     let candidates =
-      departed.count == 1 && !names.ip(departed[0]).isNone && unknownCount > 0 ? [] : hiddenStandIns
+      departed.count == 1 && !names.ip(departed[0]).isNone && unknownCount > 0
+      ? [] : hiddenStandIns.filter { departed.count != 1 || mayBe(departed[0], $0, cluster) }
     if departed.count == 1, candidates.count + unknownCount == 1, change.surplus >= 0,
       cluster.coverage.showsEachChange(
         on: change.node, from: left - Tolerance.raftNotice, to: change.list.at),
@@ -295,6 +296,7 @@ final class ListSizeEvidence {
     }
     let hasLeft = !departed.isEmpty || change.surplus < 0
     if hasLeft {
+      for client in departed { recordDeparture(of: client, change) }
       prior.doubtStandIns(of: change.service, at: change.list.at) { one in
         candidates.contains { $0.client == one.client }
       }
@@ -320,9 +322,24 @@ final class ListSizeEvidence {
     operations[offline].candidates = []
     unnamedOfflines[service] = nil
     cluster.writeIdentifier.retryNaming(of: service)
-    if names.ip(client).isNone {
-      hostlessDepartures.append((service, client, change.list.at))
+    recordDeparture(of: client, change)
+  }
+
+  private func recordDeparture(of client: ClientID, _ change: ListChange) {
+    let isNew = !hostlessDepartures.contains { $0.client == client && $0.service == change.service }
+    if isNew, names.ip(client).isNone {
+      hostlessDepartures.append((change.service, client, change.list.at))
     }
+  }
+
+  /// False if the client came after the stand-in's instance was named, or is known to be on another host.
+  private func mayBe(
+    _ client: ClientID, _ standIn: PriorRegistrations.StandIn, _ cluster: ClusterState
+  ) -> Bool {
+    guard names.isConnection(client), names.ip(client) != standIn.host else { return true }
+    if !names.ip(client).isNone, names.isProxied(client) { return false }
+    return Instant(names.epochMilliseconds(client)) <= standIn.namedAt
+      || cluster.clients.isReconnect(client)
   }
 
   /// True if a list leaves out more instances than any node did before, and no line accounts for that.
@@ -367,7 +384,7 @@ final class ListSizeEvidence {
   }
 
   /// Gives its address to the offline instance behind a proxy that left a minute before its metadata expired.
-  func learnFromMetadataExpiry(_ event: Event) {
+  func learnFromMetadataExpiry(_ event: Event, _ cluster: ClusterState) {
     let fitting = hostlessDepartures.filter {
       $0.service == event.service
         && Tolerance.metadataExpiry.contains(event.at - $0.at)
@@ -375,6 +392,13 @@ final class ListSizeEvidence {
     guard fitting.count == 1, !event.instance.isNone, names.ip(fitting[0].client).isNone else {
       return
     }
-    names.setHost(of: fitting[0].client, to: names.ip(event.instance))
+    let (client, address) = (fitting[0].client, names.address(event.instance))
+    guard let standIn = prior.standIns[event.service]?.first(where: { $0.address == address })
+    else {
+      return names.setHost(of: client, to: names.ip(event.instance))
+    }
+    if mayBe(client, standIn, cluster) {
+      prior.replace(standIn, of: event.service, by: client, cluster)
+    }
   }
 }

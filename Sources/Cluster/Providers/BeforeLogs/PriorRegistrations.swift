@@ -12,6 +12,8 @@ final class PriorRegistrations {
     var host: NameID
     /// False if the request that named it may have had no effect.
     var isProved: Bool
+    /// The time at which the lines showed that the instance exists.
+    var namedAt = Instant.distantPast
     /// True once a newer connection from the host has registered the service.
     var hasSuccessor = false
     /// The time at which an instance left that may have been this one.
@@ -261,6 +263,7 @@ final class PriorRegistrations {
     let holders = cluster.coverage.nodesWithUnloggedClients
     guard !holders.isEmpty else { return }
     var standIn = new
+    standIn.namedAt = cluster.now
     standIn.client = names.standIn(address: new.address, host: new.host)
     if let index = standIns[service]?.firstIndex(where: { $0.client == standIn.client }) {
       if new.isProved { standIns[service]?[index].isProved = true }

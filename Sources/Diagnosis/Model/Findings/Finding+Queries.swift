@@ -58,8 +58,18 @@ extension Facts.Finding {
   package var dependsOnCluster: Bool {
     if let calls { return calls.has(.nodeBehind) }
     if isEmptyService, nodes.operated != nil { return false }
-    guard !hasOwnCause, disposition != .harmless else { return false }
+    guard !hasOwnCause, !isUnrelatedError, disposition != .harmless else { return false }
     return !needs.isEmpty || !isAboutInstance
+  }
+
+  /// True for a logged error that cannot make a list wrong, such as one about a configuration.
+  var isBesideRegistry: Bool { loggedError?.isBesideRegistry == true && severity < .critical }
+
+  /// True for such an error if no problem of a node can cause it either.
+  var isUnrelatedError: Bool { isBesideRegistry && loggedError?.mayFollowNodeProblem == false }
+
+  private var loggedError: LoggedError? {
+    if case .rule(let details) = origin { details.error } else { nil }
   }
 
   /// True for a malfunction that can make any request fail or arrive late.
@@ -89,7 +99,7 @@ extension Facts.Finding {
   package var needsNoRepair: Bool {
     // The advice for an expired copy is an upgrade.
     guard !isOngoing, !matches(.wrongListing, .copy) else { return false }
-    return isMalfunction || matches(anyOf: .wrongListing, .pushFailed)
+    return isMalfunction || matches(anyOf: .wrongListing, .pushFailed, .serviceEmpty)
       || isAboutOperation && !isStaleListing
   }
 

@@ -16,7 +16,9 @@ extension Facts {
       case unused
       case cut(bytes: Int64, records: Int64)
       case crowded(most: Int, records: Int)
+      /// Most records of a log have a foreign layout, or the right layout and messages that no pattern knows.
       case notUnderstood(records: Int, unknown: Int)
+      case unknownMessages(records: Int, unknown: Int)
       case unreadTimestamps, mixedNodes
       case fullTable(FullTable)
       case unreadablePods, unreadableAnswers, outdatedAnswers

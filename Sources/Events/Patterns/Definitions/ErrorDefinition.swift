@@ -37,6 +37,8 @@ package struct ErrorDefinition: Equatable, Sendable {
     case unattributed
     /// The text looks like a generically worded Nacos reply, but another program threw or logged it.
     case thrown
+    /// The error is about one of the records that Nacos keeps for itself among the configurations.
+    case `internal`
   }
 
   /// What a process lacks when it logs an error.
@@ -95,6 +97,8 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var namesHost = false
   /// Whether the error ends a graceful shutdown early, so that the shutdown does not excuse it.
   package var harmsShutdown = false
+  /// Whether the error is about a caller's request, which anybody can send to a server.
+  package var isAboutRequest = false
   package var resource: Resource?
   /// A name shared by patterns for the same error, whose lines form one finding; empty if there is none.
   package var group = ""
@@ -218,14 +222,14 @@ extension ErrorDefinition {
     text.code(&seconds)
     text.code(&needsRestart)
     var flags = (isWrapper ? 1 : 0) | (isAboutNacos ? 2 : 0)
-    flags |= (harmsShutdown ? 16 : 0) | (namesHost ? 32 : 0)
+    flags |= (harmsShutdown ? 16 : 0) | (namesHost ? 32 : 0) | (isAboutRequest ? 64 : 0)
     flags |= (isAboutPeer ? 4 : 0) | (group.isEmpty ? 0 : 8)
     let resources = [nil] + Resource.allCases.map(Optional.some)
-    flags |= (resources.firstIndex(of: resource) ?? 0) << 6
+    flags |= (resources.firstIndex(of: resource) ?? 0) << 7
     text.code(&flags)
-    resource = resources.dropFirst(max(0, flags >> 6)).first ?? nil
+    resource = resources.dropFirst(max(0, flags >> 7)).first ?? nil
     (isWrapper, isAboutNacos, isAboutPeer) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0)
-    (harmsShutdown, namesHost) = (flags & 16 != 0, flags & 32 != 0)
+    (harmsShutdown, namesHost, isAboutRequest) = (flags & 16 != 0, flags & 32 != 0, flags & 64 != 0)
     text.code(&suppressionConditions, of: .starting) { text, excuse in
       let all = SuppressionCondition.allCases
       var place = all.firstIndex(of: excuse) ?? 0

@@ -56,11 +56,13 @@ struct PatternFileReader {
       pattern.event = name == "none" ? nil : name
     }
     if let set = node["set"] { pattern.constants = try constants(set) }
-    let source = try file.value("source", in: node)
-    try file.check(keysOf: source, ["class", "versions", "basis"])
-    pattern.basis = try file.word("basis", of: Self.bases, in: source) ?? ""
-    pattern.sourceClass = try file.text(file.value("class", in: source))
-    pattern.versions = try file.text(file.value("versions", in: source))
+    if isBuiltIn || node["source"] != nil {
+      let source = try file.value("source", in: node)
+      try file.check(keysOf: source, ["class", "versions", "basis"])
+      pattern.basis = try file.word("basis", of: Self.bases, in: source) ?? ""
+      pattern.sourceClass = try file.text(file.value("class", in: source))
+      pattern.versions = try file.text(file.value("versions", in: source))
+    }
     pattern.samples = try samples(file.value("samples", in: node))
     guard !pattern.samples.isEmpty else { throw file.failure(PatternWords.noSample, at: node) }
     if let refuses = node["refuses"] {
@@ -158,10 +160,14 @@ extension PatternFileReader {
     try file.items(of: node).map { item throws(YamlFileError) in try patternID(item) }
   }
 
+  /// Reads a text; in a user's file, one language stands in for the other.
   func text(inBothLanguages node: YamlNode, otherKeys: [String] = []) throws(YamlFileError)
     -> Bilingual
   {
     try file.check(keysOf: node, ["en", "zh"] + otherKeys)
+    if !isBuiltIn, node["en"] == nil || node["zh"] == nil, let only = node["en"] ?? node["zh"] {
+      return Bilingual(try file.text(only))
+    }
     return Bilingual(
       en: try file.text(file.value("en", in: node)), zh: try file.text(file.value("zh", in: node)))
   }
@@ -260,12 +266,14 @@ extension PatternFileReader {
     if let wraps = node["wraps"] { fault.isWrapper = try boolean(wraps) }
     if let topics = node["topics"] {
       let known =
-        ["nacos", "peer", "shutdown", "host"] + ErrorDefinition.Resource.allCases.map(\.rawValue)
+        ["nacos", "peer", "shutdown", "host", "request"]
+        + ErrorDefinition.Resource.allCases.map(\.rawValue)
       let names = try file.items(of: topics).map { item throws(YamlFileError) in
         try name(item, of: known, PatternWords.topic)
       }
       (fault.isAboutNacos, fault.isAboutPeer) = (names.contains("nacos"), names.contains("peer"))
       (fault.harmsShutdown, fault.namesHost) = (names.contains("shutdown"), names.contains("host"))
+      fault.isAboutRequest = names.contains("request")
       fault.resource = names.lazy.compactMap(ErrorDefinition.Resource.init).first
     }
     if let group = node["group"] {

@@ -49,6 +49,12 @@ extension PatternMatcher {
       if found?.isWrapper ?? true {
         found = bestReason(in: record, of: buffer, byFrames: true, anyCase: anyCase) ?? found
       }
+      if let winner = found, standing(of: winner.reason).isHarmlessIfInternal,
+        let own = set.index(of: PatternDefinition.ownRecord),
+        matches(own, record: record, in: buffer)
+      {
+        found = ReasonMatch(reason: own, rank: winner.rank, isWrapper: true, groups: [.none])
+      }
       if let key { reasons[key] = .some(found) }
     }
     guard let found else { return nil }
@@ -129,6 +135,7 @@ extension PatternMatcher {
     let isWrapper: Bool
     /// True if no later reason of the same line can replace it.
     let isFinal: Bool
+    let isHarmlessIfInternal: Bool
   }
 
   private mutating func standing(of reason: PatternIndex) -> ReasonStanding {
@@ -138,7 +145,8 @@ extension PatternMatcher {
     let isSevere = error.map { $0.severity > .notice } ?? false
     let standing = ReasonStanding(
       tier: isWrapper ? 3 : !isSevere ? 2 : error?.needsRestart == true ? 0 : 1,
-      isWrapper: isWrapper, isFinal: error?.isWrapper == false && error?.severity != .info)
+      isWrapper: isWrapper, isFinal: error?.isWrapper == false && error?.severity != .info,
+      isHarmlessIfInternal: error?.suppressionConditions.contains(.internal) == true)
     reasonStandings[UInt64(reason.rawValue)] = standing
     return standing
   }
@@ -179,6 +187,11 @@ extension PatternMatcher {
       && ByteSearch.find("Caused by: ", in: buffer, range: rest) == nil
       || ByteSearch.hasPrefix("+ ", in: buffer, range: rest)
   }
+}
+
+extension PatternDefinition {
+  /// The id of the reason that recognises Nacos's own records, and replaces a reason that is harmless for them.
+  package static let ownRecord = "reasons.own-record"
 }
 
 extension ByteRange {

@@ -79,11 +79,21 @@ extension SourceTreeBuilder {
   private mutating func reportUnmatchedLayouts() {
     guard let layouts else { return }
     for (index, entry) in layouts.entries.enumerated() where !fitting.contains(index) {
-      guard let files = filesByLayout[index], let first = files.min() else { continue }
+      guard let files = filesByLayout[index], let first = files.min(by: { $0.key < $1.key }) else {
+        continue
+      }
+      // A file may begin with a banner, or with the rest of a stack trace.
+      let lines = first.value.split { $0 == 0x0A || $0 == 0x0D }.map {
+        ($0, entry.format.reach(in: $0))
+      }
+      guard let (line, reach) = lines.max(by: { $0.1 < $1.1 }) else { continue }
+      let column = String(decoding: line.prefix(reach), as: UTF8.self).count + 1
+      let shown = Redaction.apply(String(decoding: line, as: UTF8.self))
       tree.errors.append(
         InputError(
           "\(layouts.name):\(entry.line)",
-          .layoutFitsNothing(file: first.text, others: Set(files).count - 1)))
+          .layoutFitsNothing(
+            file: first.key.text, others: files.count - 1, line: shown, column: column)))
     }
   }
 

@@ -27,8 +27,8 @@ struct SourceTreeBuilder: Sendable {
   }
 
   let layouts: LayoutFile?
-  /// The non-empty files covered by each layout entry, by index; `fitting` holds the entries that matched a line.
-  var filesByLayout: [Int: [Path]] = [:]
+  /// The first bytes of the files covered by each layout entry, by index; `fitting` holds the entries that matched a line.
+  var filesByLayout: [Int: [Path: [UInt8]]] = [:]
   var fitting: Set<Int> = []
   /// The user's UTC offsets by node name; "" applies to all nodes.
   let zones: [String: Int16]
@@ -264,7 +264,7 @@ struct SourceTreeBuilder: Sendable {
     if peek.content == .binary, SplitZip.isPartName(path) { peek.content = .packed(.splitZip) }
     if let layouts, let index = SourceTreeBuilder.entry(of: name, layouts) {
       if [.server, .client, .text].contains(peek.content) {
-        filesByLayout[index, default: []].append(path)
+        filesByLayout[index, default: [:]][path] = peek.head
       }
       if peek.rewritten > 0 { fitting.insert(index) }
     }

@@ -12,6 +12,8 @@ enum ExportFields {
     /// The time at which the line was read, unless the pipeline replaced it.
     case collected
     case namespace, pod, container, host, file, offset
+    /// Present if the offset numbers the rows of a result, and so is no position in a file.
+    case rowMark
     /// The id that a search engine has given the record.
     case id
     /// How many records matched, and whether that is only a lower bound.
@@ -70,11 +72,20 @@ enum ExportFields {
       ]
     ),
     (
+      "Loki, fed by OpenTelemetry",
+      [
+        .namespace: labels("k8s_namespace_name"), .pod: labels("k8s_pod_name"),
+        .container: labels("k8s_container_name"), .host: labels("host_name"),
+        .file: labels("log_file_path", "log_file_name"),
+      ]
+    ),
+    (
       "OpenTelemetry",
       [
-        .envelope: ["resource", "attributes"], .message: ["body"],
+        .envelope: ["resource", "attributes"], .message: ["body", "body.stringValue", "body.text"],
         .level: ["severityText", "severity_text"], .time: ["timeUnixNano"],
-        .collected: ["observedTimeUnixNano"], .namespace: ["k8s.namespace.name"],
+        .collected: ["observedTimeUnixNano", "observed_timestamp"],
+        .namespace: ["k8s.namespace.name"],
         .pod: ["k8s.pod.name"], .file: ["log.file.name"],
         .offset: ["log.file.record_offset", "log.file.record_number"],
       ]
@@ -93,10 +104,15 @@ enum ExportFields {
       "Tencent's Cloud Log Service",
       [
         .message: ["__CONTENT__"], .collected: ["__TIMESTAMP__"], .host: ["__HOSTNAME__"],
+        .namespace: ["__TAG__.namespace"], .pod: ["__TAG__.pod_name"],
+        .container: ["__TAG__.container_name"],
         .file: ["__FILENAME__"], .error: ["Response.Error"],
       ]
     ),
-    ("Splunk", [.envelope: ["result"], .message: ["_raw"], .collected: ["_time"]]),
+    (
+      "Splunk",
+      [.envelope: ["result"], .message: ["_raw"], .collected: ["_time"], .rowMark: ["preview"]]
+    ),
     (
       "Google Cloud Logging",
       [.envelope: ["jsonPayload"], .message: ["textPayload"], .level: ["severity"]]

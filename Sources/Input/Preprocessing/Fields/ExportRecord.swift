@@ -26,7 +26,7 @@ package struct ExportRecord: Sendable {
   /// - Complexity: O(`line.count`)
   package init?(_ line: ArraySlice<UInt8>) {
     let object = ExportRecord.withoutFraming(line)
-    guard object.first == UInt8(ascii: "{"), read(members: object), hasMessage else { return nil }
+    guard object.first == UInt8(ascii: "{"), read(object, in: line), hasMessage else { return nil }
     // A Spring error response is not a log line, and its status and path must not be dropped.
     if level.isEmpty, !isWhole, object.holds(#","error":""#) { return nil }
   }
@@ -38,6 +38,8 @@ package struct ExportRecord: Sendable {
   package var level: [UInt8] { self[.level] }
   /// Whether the message is a complete log line with its own timestamp.
   package var isWhole: Bool { ownTime != nil }
+  /// The position of the line in its file, or empty if unknown.
+  var offset: [UInt8] { self[.rowMark].isEmpty ? self[.offset] : [] }
   /// The most specific name of what wrote the line, or empty if unknown.
   package var writer: [UInt8] {
     [self[.pod], self[.container], self[.host]].first { !$0.isEmpty } ?? []
@@ -101,12 +103,28 @@ package struct ExportRecord: Sendable {
     byte.isAlphanumeric || ".-_".utf8.contains(byte)
   }
 
-  /// Strips a leading record separator (RFC 7464) or the `data: ` prefix of server-sent events.
+  /// Strips a leading record separator (RFC 7464), the `data: ` prefix of server-sent events, or Fluentd's time and tag.
   static func withoutFraming(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    line.first == 0x1E ? line.dropFirst() : line.trimmingPrefix("data: ".utf8)
+    if line.first?.isDigit == true, let columns = timeAndTag.match(line)?[0] {
+      return line[columns.upperBound...]
+    }
+    return line.first == 0x1E ? line.dropFirst() : line.trimmingPrefix("data: ".utf8)
   }
 
+  /// Matches the columns that Fluentd's `out_file` writes before each record.
+  private static let timeAndTag = LineExpression(known: #"\d{4}-\d\d-\d\dT\S++\t\S++\t(?=\{")"#)
+
   // MARK: reading fields
+
+  /// Takes the known fields from a line's object, and the time in front of it.
+  ///
+  /// Returns whether the object is valid.
+  mutating func read(_ object: ArraySlice<UInt8>, in line: ArraySlice<UInt8>) -> Bool {
+    if line.first?.isDigit == true {
+      set(.collected, toText: Array(line.prefix { $0 != 0x09 }), rank: Self.rankStep)
+    }
+    return read(members: object)
+  }
 
   /// Takes the known fields from an object, and returns whether it is valid.
   @discardableResult
@@ -120,7 +138,9 @@ package struct ExportRecord: Sendable {
   mutating func read(_ name: ExportFields.Name, _ value: ArraySlice<UInt8>, depth: Int = 0) {
     guard let entry = ExportFields.entries[name], depth < Self.maxDepth else { return }
     let isObject = value.first == UInt8(ascii: "{")
-    if entry.role == .error, isObject { set(.error, toText: Array("true".utf8)) }
+    if let role = entry.role, role == .rowMark || role == .error && isObject {
+      set(role, toText: Array("true".utf8))
+    }
     if entry.role == .envelope {
       if isObject { read(members: value, depth: depth + 1) } else { read(pairs: value, depth) }
     } else if isObject, entry.hasChildren {

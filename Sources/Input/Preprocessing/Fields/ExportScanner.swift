@@ -93,7 +93,7 @@ final class ExportScanner {
   private func scan(line: ArraySlice<UInt8>) {
     let text = ExportRecord.withoutFraming(line)
     var record = ExportRecord()
-    if record.read(members: text), record.hasMessage {
+    if record.read(text, in: line), record.hasMessage {
       if !skipRefusal(record, text) { emit(record) }
       return
     }

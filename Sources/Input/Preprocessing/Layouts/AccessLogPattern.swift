@@ -23,9 +23,8 @@ struct AccessLogPattern {
     "h": (.host, word), "a": (.host, word), "l": (.ident, word), "u": (.user, any),
     "r": (.request, any), "m": (.method, word), "U": (.path, any), "q": (.query, ".*?"),
     "H": (.version, word), "s": (.status, #"\d{3}"#), "b": (.bytes, number), "B": (.bytes, number),
-    "D": (.duration, number), "A": (nil, word), "F": (nil, number), "I": (nil, any),
-    "p": (nil, number), "S": (nil, word), "T": (nil, word), "v": (nil, word), "X": (nil, word),
-    "L": (nil, word),
+    "D": (.duration, number), "A": (nil, word), "F": (nil, number), "p": (nil, number),
+    "S": (nil, word), "T": (nil, word), "v": (nil, word), "X": (nil, word), "L": (nil, word),
   ]
 
   /// Parses `pattern`; pass `isZoned` if the time zone is configured separately.
@@ -87,8 +86,7 @@ struct AccessLogPattern {
         columns.add(expression)
       }
     } else {
-      let near = AccessLogPattern.codes.keys.sorted().first { $0.lowercased() == code.lowercased() }
-      throw LayoutPatternError(LayoutWords.unknownWord(code, nearest: near), byte: at)
+      columns.add(AccessLogPattern.any)
     }
     return at + 2
   }
@@ -103,10 +101,7 @@ struct AccessLogPattern {
     case ("i", "user-agent"): columns.add(.agent, AccessLogPattern.any)
     case ("i", "request-source"): columns.add(.source, AccessLogPattern.word)
     case ("a", _), ("p", _): columns.add(AccessLogPattern.word)
-    case ("i", _), ("o", _), ("c", _), ("r", _), ("s", _), ("L", _), ("T", _), ("D", _):
-      columns.add(AccessLogPattern.any)
-    default:
-      throw LayoutPatternError(LayoutWords.unknownWord("{\(name)}\(code)", nearest: nil), byte: at)
+    default: columns.add(AccessLogPattern.any)
     }
   }
 

@@ -13,6 +13,8 @@ struct ConversionPattern {
   private var isOver = false
   private var hasMessage = false
   private var stampByte: Int?
+  /// The error for an unknown word that resembles `%level`.
+  private var misspeltLevel: LayoutPatternError?
 
   /// The maximum pattern length in bytes, which also bounds the recursion depth of nested groups.
   static let longest = 2000
@@ -42,6 +44,8 @@ struct ConversionPattern {
       throw LayoutPatternError(LayoutWords.noTimeOfDay, byte: stampByte)
     }
     let hasLevel = columns.groups.contains { if case .level = $0 { true } else { false } }
+    // Without their level, errors would be read as routine lines.
+    if !hasLevel, let misspeltLevel { throw misspeltLevel }
     guard columns.hasDate || hasLevel else {
       throw LayoutPatternError(LayoutWords.timeWithoutLevel, byte: stampByte)
     }
@@ -114,10 +118,12 @@ struct ConversionPattern {
       }
       return try readGroup()
     }
-    guard let word = ConversionWord.known[name] else {
-      let nearest = SpellingSuggestion.name(to: name, in: ConversionWord.known.keys.sorted())
-      throw LayoutPatternError(LayoutWords.unknownWord(name, nearest: nearest), byte: from)
+    let known = ConversionWord.known[name]
+    if known == nil, Self.resemblesLevel(name) {
+      misspeltLevel = LayoutPatternError(LayoutWords.misspeltLevel(word: name), byte: from)
     }
+    let word =
+      known ?? (text[at...].first == UInt8(ascii: "(") ? .group(hasColours: true) : .unknown)
     switch word {
     case .group(let hasColours):
       self.hasColours = self.hasColours || hasColours
@@ -138,6 +144,10 @@ struct ConversionPattern {
     while let option = try braces() { options.append((option, at - 1 - option.utf8.count)) }
     let cut = (most: parts[4].flatMap { Int($0) }, isAtEnd: parts[3] != nil)
     try add(word, options, cut, from)
+  }
+
+  private static func resemblesLevel(_ name: String) -> Bool {
+    name.lowercased().contains("level") || SpellingSuggestion.name(to: name, in: ["level"]) != nil
   }
 
   private mutating func add(
@@ -254,6 +264,11 @@ enum ConversionWord {
   /// An ignored column that matches the given regular expression.
   case column(String)
 
+  /// The word of a plugin, such as SkyWalking's `%tid`.
+  ///
+  /// Its value is one word, unless the line then does not match.
+  static let unknown = column(#"(?:[^ \t]+?|.*?)"#)
+
   static let known: [String: ConversionWord] = {
     var words: [String: ConversionWord] = [:]
     func add(_ word: ConversionWord, _ names: String) {
@@ -277,7 +292,7 @@ enum ConversionWord {
     // A number, or `-` or `?` if it is unavailable.
     add(
       .column(#"(?:[-?]|\d*+)"#),
-      "L line r relative pid processId T tid threadId tp threadPriority sn sequenceNumber N nano lsn "
+      "L line r relative pid processId T threadId tp threadPriority sn sequenceNumber N nano lsn "
         + "ms micros epoch i index"
     )
     add(

@@ -111,9 +111,3 @@ package struct LayoutPatternError: Error, Sendable {
     self.byte = byte
   }
 }
-
-extension LayoutWords {
-  static func unknownWord(_ word: String, nearest: String?) -> Bilingual {
-    SpellingSuggestion.text(unknownWord(word: word), nearest.map { "%" + $0 })
-  }
-}

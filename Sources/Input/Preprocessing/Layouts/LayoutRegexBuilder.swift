@@ -21,8 +21,9 @@ struct LayoutRegexBuilder {
     case agent, source
   }
 
-  /// The expression up to and including the message.
-  private(set) var head = ""
+  /// The parts of the expression up to and including the message.
+  private(set) var parts: [String] = []
+  var head: String { parts.joined() }
   /// The expression for the columns after the message.
   private(set) var trail = ""
   private(set) var groups: [Column] = []
@@ -37,7 +38,7 @@ struct LayoutRegexBuilder {
 
   /// Appends an expression whose text is matched but not captured.
   mutating func add(_ expression: String) {
-    if contains(.message) { trail += expression } else { head += expression }
+    if contains(.message) { trail += expression } else { parts.append(expression) }
   }
 
   /// Appends a captured column, which must not come after the message.

@@ -30,6 +30,8 @@ package struct LineFormat: Hashable, Sendable {
   }
 
   private let expression: LineExpression
+  /// The parts of which `expression` is joined.
+  private let parts: [String]
   private var columns: [LayoutRegexBuilder.Column]
   /// Matches the columns after the message, if the layout has any.
   private let trail: LineExpression?
@@ -48,6 +50,7 @@ package struct LineFormat: Hashable, Sendable {
     hasColours: Bool = false
   ) throws(LayoutPatternError) {
     self.columns = columns.groups
+    parts = columns.parts
     self.target = target
     self.zone = zone
     self.hasColours = hasColours
@@ -94,6 +97,20 @@ package struct LineFormat: Hashable, Sendable {
   func fits(_ text: ArraySlice<UInt8>) -> Bool {
     var rewritten: [UInt8] = []
     return rewrite(text.prefix { $0 != 0x0A }, into: &rewritten)
+  }
+
+  /// The number of leading bytes of `line` that the longest matching start of the layout covers.
+  ///
+  /// If all parts match, the values of the date are wrong, and this is where they begin.
+  func reach(in line: ArraySlice<UInt8>) -> Int {
+    if let groups = expression.match(line) {
+      let date = zip(columns, groups.dropFirst()).first { $0.0 == .day || $0.0 == .hour }?.1
+      return (date?.lowerBound ?? line.startIndex) - line.startIndex
+    }
+    let ends = parts.indices.reversed().lazy.compactMap { last in
+      try? LineExpression("(?s)" + parts[...last].joined()).match(line)?[0]?.count
+    }
+    return ends.first ?? 0
   }
 
   /// Appends `line` in the Nacos layout, or returns false and appends nothing if it does not match.

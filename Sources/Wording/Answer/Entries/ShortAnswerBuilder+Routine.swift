@@ -22,8 +22,18 @@ extension ShortAnswerBuilder {
       // Do not drop these entries if they are the whole answer.
       if isAllThereIs, wording.tasks.isEmpty { weight = .fault }
     }
-    let kinds = ordered.grouped(by: \.kind).prefix(Self.maxNames)
+    let kinds = ordered.grouped(by: \.kind).prefix(Self.maxNames).flatMap(byPeriod)
     return kinds.map { entry(ofRedeployed: $0) ?? entry(ofNotices: $0, weight: weight) }
+  }
+
+  /// Separates a few services that were empty at different times.
+  private func byPeriod(_ alike: [Facts.Finding]) -> [[Facts.Finding]] {
+    guard alike[0].isEmptyService else { return [alike] }
+    let services = alike.grouped(by: \.subject)
+    let areApart = alike.contains {
+      abs($0.interval.start - alike[0].interval.start) > Trouble.gapMs
+    }
+    return areApart && services.count <= Self.maxNames ? services : [alike]
   }
 
   /// True for a notice that no other part of the answer is responsible for.

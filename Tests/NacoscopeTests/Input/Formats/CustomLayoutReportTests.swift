@@ -217,7 +217,8 @@ struct CustomLayoutReportTests {
       #expect(answer.status == 2)
       #expect(
         answer.out.contains("layout.yaml:2")
-          && answer.out.contains("the layout matches no line of"),
+          && answer.out.contains("the layout matches no line of")
+          && answer.out.contains("matching stops at column 1 of"),
         "\(answer.out)")
       try Data("layouts:\n  - file: x\n".utf8).write(to: layout)
       let wrong = try ToolRunner.run(["--layout", layout.path, copy.path])
