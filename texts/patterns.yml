@@ -123,6 +123,7 @@ ErrorWords:
   usualCause: {en: 'Usual cause: {cause.en}', zh: '常见原因：{cause.zh}'}
   innermost: {en: 'The innermost exception is {exception}.', zh: '最内层的异常是 {exception}。'}
   connectionRefused: {en: 'Nothing listens there: it is not running, or the address is wrong.', zh: '该地址没有监听：数据库未运行，或地址有误。'}
+  withTimeout: {en: '{says.en} (timeout)', zh: '{says.zh}（超时）'}
   ownContainer: {en: 'In a container 127.0.0.1 is the container itself.', zh: '容器内的 127.0.0.1 指容器自身。'}
   connectionTimedOut: {en: 'It timed out: a firewall, or a wrong or dead host.', zh: '连接超时：有防火墙，或主机有误、已宕机。'}
   repeated: {en: 'It was logged {count} times.', zh: '共记录 {count} 次。'}

@@ -73,6 +73,7 @@ package enum ErrorWords {
   package static func `usualCause`(cause: Bilingual) -> Bilingual { Bilingual("Usual cause: \(cause.en)", "常见原因：\(cause.zh)") }
   package static func `innermost`(exception: some CustomStringConvertible) -> Bilingual { Bilingual("The innermost exception is \(exception).", "最内层的异常是 \(exception)。") }
   package static var `connectionRefused`: Bilingual { Bilingual("Nothing listens there: it is not running, or the address is wrong.", "该地址没有监听：数据库未运行，或地址有误。") }
+  package static func `withTimeout`(says: Bilingual) -> Bilingual { Bilingual("\(says.en) (timeout)", "\(says.zh)（超时）") }
   package static var `ownContainer`: Bilingual { Bilingual("In a container 127.0.0.1 is the container itself.", "容器内的 127.0.0.1 指容器自身。") }
   package static var `connectionTimedOut`: Bilingual { Bilingual("It timed out: a firewall, or a wrong or dead host.", "连接超时：有防火墙，或主机有误、已宕机。") }
   package static func `repeated`(count: some CustomStringConvertible) -> Bilingual { Bilingual("It was logged \(count) times.", "共记录 \(count) 次。") }

@@ -287,7 +287,7 @@ package struct LoggedError: Sendable {
 
   /// The error's title, without building its text and advice.
   var title: Bilingual {
-    let says = headline
+    let says = hasConnectTimeout ? ErrorWords.withTimeout(says: headline) : headline
     if namesInstance { return Bilingual("{subject}: ", "{subject}：") + says }
     return missesItself ? ErrorWords.itself(says: says) : says
   }
@@ -377,9 +377,14 @@ package struct LoggedError: Sendable {
     if ["refused", "拒绝连接"].contains(where: innermost.contains) {
       return Bilingual(sentences: [ErrorWords.connectionRefused, named, ErrorWords.ownContainer])
     }
-    let isTimeout = ErrorHeuristics.Family(of: innermost) == .slow
     return Bilingual(
-      sentences: isTimeout ? [ErrorWords.connectionTimedOut, named] : [named, likelyCause])
+      sentences: hasConnectTimeout ? [ErrorWords.connectionTimedOut, named] : [named, likelyCause])
+  }
+
+  /// True if the attempt to connect to a database got no answer.
+  private var hasConnectTimeout: Bool {
+    cause == Self.databaseSilent
+      && placeholders[LoggedErrorFields.innermost].map(ErrorHeuristics.Family.init(of:)) == .slow
   }
 
   private var likelyCause: Bilingual {
