@@ -18,7 +18,7 @@ package final class ListingTable {
   let emptiedServices: Set<ServiceID>
   /// The registrations and departures that some node did not show in the usual time.
   let changes: [ProviderChange]
-  /// What the whole tracks have completed, by the id of the request.
+  /// Deliveries and returns recomputed from each instance's full history, by request id.
   let deliveries: [Int: [Delivery]]
   let returns: [Int: [Return]]
 

@@ -17,7 +17,7 @@ struct ServiceListings {
   var batchRows: [WrongListing] = []
   var drops: [DroppedInstance] = []
   var changes: [ProviderChange] = []
-  /// What the whole tracks have completed, by the id of the request.
+  /// Deliveries and returns recomputed from each instance's full history, by request id.
   var deliveries: [Int: [Delivery]] = [:]
   var returns: [Int: [Return]] = [:]
   var drawable: [Drawable] = []

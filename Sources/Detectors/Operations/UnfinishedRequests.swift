@@ -208,7 +208,7 @@ package struct UnfinishedRequests {
 
   // MARK: instances that should be gone
 
-  /// What the running nodes that logged the service last listed of a request's target.
+  /// The final state of a request's instance on the running nodes that logged its service.
   private struct Ending {
     let record: InstanceRecord
     /// A node that lacks the request still counts after the connection to it is lost.
